@@ -70,6 +70,12 @@ record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
                     closed.addAll(reach.hosts());
                 }
                 for (String host : hosts(router, reach)) {
+                    Optional<String> own = ownName(host);
+                    if (own.isPresent()) {
+                        home.add(new AtHome(
+                                name(router, contents), router.rule(), own.get(), List.of(host), router.priority()));
+                        continue;
+                    }
                     OfferedRoute route = route(router, reach, host, contents, edge, now);
                     offered.merge(host + " " + route.rule(), route, OfferRules::both);
                     Optional.ofNullable(contents.services().get(router.service()))
@@ -174,18 +180,23 @@ record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
         if (reach.rule().matchers().anyMatch(matcher -> matcher.name().equals("clientip"))) {
             throw new StaysException("its rule asks for the visitor's address, and would see that of another node");
         }
-        for (String host : hosts) {
-            if (!isFull(host)) {
-                throw new StaysException(host + " is no full host name");
-            }
-            if (isOwn(host)) {
-                throw new StaysException(host + " has this node's name in it");
-            }
-            if (!names.takes(host)) {
-                throw new StaysException("discovery.names in services.yaml leaves " + host + " to each node");
-            }
+        if (hosts.stream().allMatch(host -> ownName(host).isPresent())) {
+            throw new StaysException(ownName(hosts.iterator().next()).orElseThrow());
         }
         return hosts;
+    }
+
+    /** Why that name is for this node alone; the other names of its rule are shared all the same. */
+    private Optional<String> ownName(String host) {
+        if (!isFull(host)) {
+            return Optional.of(host + " is no full host name");
+        }
+        if (isOwn(host)) {
+            return Optional.of(host + " has this node's name in it");
+        }
+        return names.takes(host)
+                ? Optional.empty()
+                : Optional.of("discovery.names in services.yaml leaves " + host + " to each node");
     }
 
     static boolean isFull(String host) {

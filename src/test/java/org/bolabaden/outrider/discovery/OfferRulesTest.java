@@ -274,4 +274,15 @@ class OfferRulesTest {
             assertThat(reach.path(route.host()).orElse("/")).isEqualTo(route.path());
         });
     }
+
+    @Test
+    void ofARuleWithThisNodesOwnNameTheOtherNamesAreShared() {
+        Judged judged = judge(
+                router("Host(`shop.example.org`) || Host(`shop.node1.example.org`) || Host(`shop`)", "websecure"));
+
+        assertThat(judged.offered()).extracting(OfferedRoute::rule).containsExactly("Host(`shop.example.org`)");
+        assertThat(judged.home())
+                .flatExtracting(AtHome::hosts)
+                .containsExactlyInAnyOrder("shop.node1.example.org", "shop");
+    }
 }
