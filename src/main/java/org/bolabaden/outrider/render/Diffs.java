@@ -2,9 +2,9 @@ package org.bolabaden.outrider.render;
 
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
-import com.github.difflib.patch.AbstractDelta;
-import com.github.difflib.patch.Patch;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** What differs between two versions of an output. */
 public final class Diffs {
@@ -27,13 +27,13 @@ public final class Diffs {
 
     /** How much changed, in a few words: {@code 3 lines added, 1 removed}. */
     public static String summary(String oldText, String newText) {
-        Patch<String> patch = DiffUtils.diff(lines(oldText), lines(newText));
-        int added = 0;
-        int removed = 0;
-        for (AbstractDelta<String> delta : patch.getDeltas()) {
-            added += delta.getTarget().size();
-            removed += delta.getSource().size();
-        }
+        // Counted, not aligned: a diff takes the square of the changed lines. A line that has moved is no change.
+        Map<String, Integer> more = new HashMap<>();
+        newText.lines().forEach(line -> more.merge(line, 1, Integer::sum));
+        oldText.lines().forEach(line -> more.merge(line, -1, Integer::sum));
+        int added = more.values().stream().mapToInt(times -> Math.max(times, 0)).sum();
+        int removed =
+                more.values().stream().mapToInt(times -> Math.max(-times, 0)).sum();
         return added + (added == 1 ? " line" : " lines") + " added, " + removed + " removed";
     }
 
