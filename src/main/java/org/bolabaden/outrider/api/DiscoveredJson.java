@@ -25,6 +25,7 @@ public final class DiscoveredJson {
      * @param atHome what this node's Traefik has and the others do not serve
      * @param applications this node's own, of those that all nodes serve
      * @param written the http services of services.yaml, beside what labels say of them
+     * @param advice what will go wrong beside other nodes as this node's Traefik is set, and what to set
      */
     public record Discovered(
             boolean on,
@@ -32,7 +33,8 @@ public final class DiscoveredJson {
             List<Route> routes,
             List<Home> atHome,
             List<Application> applications,
-            List<Written> written) {}
+            List<Written> written,
+            List<String> advice) {}
 
     /**
      * What this node's Traefik leads requests to.
@@ -92,7 +94,8 @@ public final class DiscoveredJson {
                                 status.home().stream().map(home -> new Home(home.router(), home.rule(), home.reason())))
                         .toList(),
                 status.on() ? applications(stages) : List.of(),
-                status.on() ? written(stages) : List.of());
+                status.on() ? written(stages) : List.of(),
+                status.advice());
     }
 
     private static List<Application> applications(Stages stages) {

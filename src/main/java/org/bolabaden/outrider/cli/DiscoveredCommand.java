@@ -30,6 +30,7 @@ final class DiscoveredCommand extends JsonCommand {
                 return;
             }
             all.fault().ifPresent(why -> terminal.say(terminal.bad(why)));
+            all.advice().forEach(line -> terminal.remark("warning: " + line));
             if (diff) {
                 differences.print(terminal);
             } else {

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
@@ -118,6 +119,7 @@ final class LintCommand extends JsonCommand {
         RunningTraefik traefik = RunningTraefik.asked(settings);
         Function<Template, TemplateModel> models = TemplateModelBuilder.of(settings, registry.version(), plan, traefik);
         warn(traefik.notes());
+        warn(discoveryAdvice(settings));
         warn(releases(haproxy, traefik));
         List<Preview> previews = ProxyOutputs.forLint(settings, traefik).preview(templates, models);
         previews.forEach(preview -> warn(preview.held().stream().toList()));
@@ -125,6 +127,22 @@ final class LintCommand extends JsonCommand {
                 .flatMap(preview -> preview.problems().stream()
                         .map(problem -> located(preview.template().output(), problem)))
                 .toList();
+    }
+
+    /** The sidecar alone has the key to Traefik's API, and hears the other nodes. */
+    private static List<String> discoveryAdvice(NodeSettings settings) {
+        try {
+            return settings.discovery().isEmpty()
+                    ? List.of()
+                    : new SidecarClient(settings)
+                            .get("/api/v1/discovered")
+                            .path("advice")
+                            .valueStream()
+                            .map(JsonNode::asText)
+                            .toList();
+        } catch (IOException notRunning) {
+            return List.of();
+        }
     }
 
     /** Those that run beside us and should not. */

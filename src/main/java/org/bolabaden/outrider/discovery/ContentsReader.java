@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.discovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,12 +9,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.discovery.TraefikContents.EntryPoint;
 import org.bolabaden.outrider.discovery.TraefikContents.Middleware;
 import org.bolabaden.outrider.discovery.TraefikContents.Router;
 import org.bolabaden.outrider.discovery.TraefikContents.Target;
-import org.bolabaden.outrider.traefik.TraefikApi;
+import org.bolabaden.outrider.traefik.TraefikLists;
 
 /** Reads what a Traefik has from its API. */
 final class ContentsReader {
@@ -23,24 +24,9 @@ final class ContentsReader {
 
     private ContentsReader() {}
 
-    /** Answers one list of the API, all its pages. */
-    interface Lists {
-        List<JsonNode> list(String path) throws IOException;
-    }
-
-    /**
-     * All of it.
-     *
-     * @throws IOException when a part of it cannot be had: half of it is nothing
-     */
-    static TraefikContents read(Lists api) throws IOException {
-        TraefikContents contents = once(api);
-        return contents.isWhole() ? contents : once(api);
-    }
-
-    private static TraefikContents once(Lists api) throws IOException {
+    static TraefikContents read(TraefikLists.Lists lists) {
         Map<String, EntryPoint> entryPoints = new HashMap<>();
-        for (JsonNode one : api.list("entrypoints")) {
+        for (JsonNode one : lists.entryPoints()) {
             entryPoints.put(
                     name(one),
                     new EntryPoint(
@@ -48,19 +34,19 @@ final class ContentsReader {
                             one.path("http").has("tls"),
                             one.path("http").path("redirections").has("entryPoint")));
         }
-        List<Router> routers = new ArrayList<>();
-        for (JsonNode one : api.list("http/routers")) {
-            if (!TraefikApi.isOurs(one)) {
-                routers.add(router(one));
+        List<Router> routers = lists.routers().stream()
+                .map(ContentsReader::router)
+                .sorted(Comparator.comparing(Router::name))
+                .toList();
+        Set<String> used = routers.stream().map(Router::service).collect(Collectors.toSet());
+        Map<String, Target> services = new HashMap<>();
+        for (JsonNode one : lists.services()) {
+            if (used.contains(name(one))) {
+                services.put(name(one), target(one.path("loadBalancer")));
             }
         }
-        routers.sort(Comparator.comparing(Router::name));
-        Map<String, Target> services = new HashMap<>();
-        for (JsonNode one : api.list("http/services")) {
-            services.put(name(one), target(one.path("loadBalancer")));
-        }
         Map<String, Middleware> middlewares = new HashMap<>();
-        for (JsonNode one : api.list("http/middlewares")) {
+        for (JsonNode one : lists.middlewares()) {
             middlewares.put(name(one), middleware(one));
         }
         return new TraefikContents(entryPoints, routers, services, middlewares);

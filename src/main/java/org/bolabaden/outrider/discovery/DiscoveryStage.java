@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.discovery;
 
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -20,8 +21,10 @@ import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
 import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.observe.Worker;
+import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.PeerList;
 import org.bolabaden.outrider.registry.Stage;
 
@@ -39,12 +42,14 @@ public final class DiscoveryStage implements Stage {
     private final StateFile kept;
     private final EventSink events;
     private final TraefikWatch traefik;
+    private final SharedChallenges challenges;
     private final SilentNodes silent = new SilentNodes();
     private final Worker worker;
     private volatile Supplier<Map<NodeName, Optional<NodeOffers>>> heard = Map::of;
     private volatile Runnable changed = () -> {};
     private volatile Runnable news = () -> {};
     private volatile Merged merged;
+    private volatile EdgeCheckPace pace = new EdgeCheckPace(Map.of());
     private volatile Map<NodeName, NodeOffers> words;
     // Of the worker.
     private Map<NodeName, NodeOffers> written;
@@ -77,8 +82,11 @@ public final class DiscoveryStage implements Stage {
      * Knows what an earlier process knew, and asks nobody yet.
      *
      * @param files what the user's files say, now
+     * @param visitors the loop on which the public is answered
      */
-    public DiscoveryStage(Supplier<Configuration> files, Path stateDirectory, EventSink events, InstantSource clock) {
+    public DiscoveryStage(
+            Supplier<Configuration> files, Path stateDirectory, Vertx visitors, EventSink events, InstantSource clock) {
+        this.challenges = new SharedChallenges(visitors);
         this.files = files;
         this.events = events;
         this.clock = clock;
@@ -149,6 +157,7 @@ public final class DiscoveryStage implements Stage {
         Map<NodeName, NodeOffers> latest = words;
         Map<String, URI> containers = traefik.seen().containers();
         SharedServices shared = SharedServices.of(now.settings(), now.registry(), latest, containers, clock.instant());
+        pace = EdgeCheckPace.of(shared.routes(), now.registry().discovery());
         if (shared.routes().isEmpty()) {
             return new Merged(now, latest, containers, now, List.of());
         }
@@ -204,7 +213,17 @@ public final class DiscoveryStage implements Stage {
         Map<NodeName, Integer> offered = new TreeMap<>();
         words.forEach((node, word) -> offered.put(node, (int)
                 word.routes().stream().filter(route -> route.gone().isEmpty()).count()));
-        return new DiscoveryStatus(true, traefik.seen().home(), traefik.fault(), offered);
+        List<String> advice = Stream.concat(
+                        traefik.advice().stream()
+                                .flatMap(found -> found.lines(NodeAddresses.of(files.get()), words).stream()),
+                        challenges.fault().stream())
+                .toList();
+        return new DiscoveryStatus(true, traefik.seen().home(), traefik.fault(), offered, advice);
+    }
+
+    /** The least time between two checks of a healthy backend; empty: its own interval. Quick. */
+    public Optional<Duration> pace(BackendId backend) {
+        return Optional.ofNullable(pace.least().get(backend.service()));
     }
 
     /** For Prometheus. */
@@ -217,6 +236,8 @@ public final class DiscoveryStage implements Stage {
         if (now.settings().discovery().isPresent()) {
             Map<NodeName, NodeOffers> latest = latest(now);
             words = latest;
+            // First: Traefik asks for a certificate as soon as it has a name.
+            shareChallenges(now.settings());
             if (remerge(now)) {
                 changed.run();
             }
@@ -227,6 +248,12 @@ public final class DiscoveryStage implements Stage {
             }
         }
         return PACE;
+    }
+
+    private void shareChallenges(NodeSettings settings) {
+        traefik.advice()
+                .ifPresent(found ->
+                        own().ifPresent(word -> challenges.keep(settings, found.edge(), word, words.values())));
     }
 
     private synchronized boolean remerge(Configuration now) {
@@ -270,5 +297,6 @@ public final class DiscoveryStage implements Stage {
     public void close() {
         traefik.close();
         worker.close();
+        challenges.close();
     }
 }

@@ -12,10 +12,12 @@ import org.bolabaden.outrider.registry.NodeName;
  * @param home what this node's Traefik has and the other nodes do not serve
  * @param fault why this node's Traefik is not read now; empty: it is
  * @param offered how many routes each node offers, by its last word
+ * @param advice what to set in this node's Traefik
  */
-public record DiscoveryStatus(boolean on, List<AtHome> home, Optional<String> fault, Map<NodeName, Integer> offered) {
+public record DiscoveryStatus(
+        boolean on, List<AtHome> home, Optional<String> fault, Map<NodeName, Integer> offered, List<String> advice) {
     /** Of a node that does not discover. */
-    static final DiscoveryStatus OFF = new DiscoveryStatus(false, List.of(), Optional.empty(), Map.of());
+    static final DiscoveryStatus OFF = new DiscoveryStatus(false, List.of(), Optional.empty(), Map.of(), List.of());
 
     public DiscoveryStatus {
         home = List.copyOf(home);

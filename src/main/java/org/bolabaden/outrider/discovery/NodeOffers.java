@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.discovery;
 
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.EntryPoints;
@@ -14,6 +15,7 @@ import org.bolabaden.outrider.registry.EntryPoints;
  * @param routes what it takes for them, by host and router
  * @param closed hosts that want something of visitors which no other node can pass on, such as a client certificate
  * @param home routers that this node keeps for itself, so that its file for Traefik has none before them
+ * @param readTimeout within which a visitor has to send his request; empty: he has all the time
  */
 public record NodeOffers(
         URI edge,
@@ -21,7 +23,8 @@ public record NodeOffers(
         EntryPoints entryPoints,
         List<OfferedRoute> routes,
         List<String> closed,
-        List<HomeRouter> home) {
+        List<HomeRouter> home,
+        Optional<Duration> readTimeout) {
     public NodeOffers {
         routes = List.copyOf(routes);
         closed = List.copyOf(closed);

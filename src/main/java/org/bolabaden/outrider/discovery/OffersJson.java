@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class OffersJson {
         offers.entryPoints().plain().ifPresent(name -> names.put("plain", name));
         names.put("certified", offers.entryPoints().certified());
         names.put("redirects", offers.entryPoints().redirects());
+        offers.readTimeout().ifPresent(time -> into.put("read_timeout_seconds", time.toSeconds()));
         var routes = into.putArray("routes");
         offers.routes().forEach(route -> write(route, routes.addObject()));
         offers.closed().forEach(into.putArray("closed")::add);
@@ -80,7 +82,9 @@ public final class OffersJson {
                 entryPoints(from.path("entry_points")),
                 routes,
                 texts(from.path("closed")).stream().filter(HostName::isValid).toList(),
-                home(from.path("home"))));
+                home(from.path("home")),
+                Optional.of(Duration.ofSeconds(from.path("read_timeout_seconds").asInt()))
+                        .filter(Duration::isPositive)));
     }
 
     private static List<NodeOffers.HomeRouter> home(JsonNode from) {

@@ -25,6 +25,7 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.traefik.ApiRouter;
 import org.bolabaden.outrider.traefik.TraefikApi;
+import org.bolabaden.outrider.traefik.TraefikLists;
 
 /** Looks at what the Traefik beside us has once a second, and at once when it counts other routers, on a thread of its own. */
 final class TraefikWatch implements AutoCloseable {
@@ -33,6 +34,7 @@ final class TraefikWatch implements AutoCloseable {
     // Four lists of some pages, each with its own deadline.
     private static final Duration LONGEST_LOOK = Duration.ofMinutes(2);
     private static final int TOLD_AT = 3;
+    private static final Duration BETWEEN_SETTINGS = Duration.ofMinutes(10);
     // Where Traefik answers with `api: {insecure: true}` and nothing else.
     private static final URI USUAL_API = URI.create("http://127.0.0.1:8080");
 
@@ -42,11 +44,15 @@ final class TraefikWatch implements AutoCloseable {
     private final InstantSource clock;
     private final Worker worker;
     private volatile Seen seen;
+    private volatile Optional<EdgeAdvice> advice = Optional.empty();
     // Of the thread that looks.
     private final ApiRouter router = new ApiRouter();
     private Optional<TraefikApi> answering = Optional.empty();
     private Optional<Judgement> last = Optional.empty();
+    private final TraefikLists reader = new TraefikLists();
+    private Optional<Read> read = Optional.empty();
     private Optional<JsonNode> counts = Optional.empty();
+    private long askedForSettings;
     private long looked = System.nanoTime() - PACE.toNanos();
     private OfferHistory history;
     private int failures;
@@ -60,6 +66,9 @@ final class TraefikWatch implements AutoCloseable {
      * @param containers behind a login, by the keys of their routes
      */
     record Seen(Optional<NodeOffers> offers, List<AtHome> home, Map<String, URI> containers) {}
+
+    /** What the API said, and what that means. */
+    private record Read(TraefikLists.Lists lists, TraefikContents contents) {}
 
     /** What came of contents by rules: the same, for as long as both are. */
     private record Judgement(TraefikContents contents, NodeEdge edge, OfferRules rules, OfferRules.Judged judged) {}
@@ -100,6 +109,11 @@ final class TraefikWatch implements AutoCloseable {
         return seen;
     }
 
+    /** What its settings mean beside other nodes; empty: it was not seen yet. */
+    Optional<EdgeAdvice> advice() {
+        return advice;
+    }
+
     /** Why Traefik cannot be asked; empty: it can. */
     Optional<String> fault() {
         return fault;
@@ -135,24 +149,25 @@ final class TraefikWatch implements AutoCloseable {
         }
         try {
             Optional<JsonNode> before = counts;
-            counts = Optional.of(answering.get().counts());
+            counts = Optional.of(answering.get().overview());
             return !counts.equals(before);
         } catch (IOException gone) {
             // The next look says so.
+            counts = Optional.empty();
             return false;
         }
     }
 
     private void look(DiscoverySettings wanted, Configuration now) {
         try {
-            TraefikContents contents = read(wanted, now);
+            Read found = read(wanted, now);
             if (failures >= TOLD_AT) {
                 events.emit(Event.info("traefik_api_recovered")
                         .reason(answering.map(TraefikApi::toString).orElse("") + " answers"));
             }
+            take(found, edge(wanted, now), now);
             failures = 0;
             fault = Optional.empty();
-            take(contents, edge(wanted, now), now);
         } catch (IOException gone) {
             String why = "what containers' labels give to Traefik is not seen: " + gone.getMessage()
                     + "; what it had last is served on; expected discovery.traefik to be its API";
@@ -177,7 +192,7 @@ final class TraefikWatch implements AutoCloseable {
     }
 
     /** Asks one after the other, first the one that answered last; where none does, and nobody said where, by a router of our own. */
-    private TraefikContents read(DiscoverySettings wanted, Configuration now) throws IOException {
+    private Read read(DiscoverySettings wanted, Configuration now) throws IOException {
         List<TraefikApi> places = new ArrayList<>(places(wanted, now.settings().traefik()));
         boolean set = wanted.traefik().or(now.settings().traefik()::api).isPresent();
         answering
@@ -186,7 +201,7 @@ final class TraefikWatch implements AutoCloseable {
         List<String> faults = new ArrayList<>();
         for (TraefikApi place : places) {
             try {
-                return read(place);
+                return read(place, now);
             } catch (IOException gone) {
                 faults.add(place + ": " + gone.getMessage());
             }
@@ -195,7 +210,7 @@ final class TraefikWatch implements AutoCloseable {
             try {
                 Optional<TraefikApi> own = router.open(now.settings().templates(), edge(wanted, now));
                 if (own.isPresent()) {
-                    return read(own.get());
+                    return read(own.get(), now);
                 }
             } catch (IOException gone) {
                 faults.add("by a router of Outrider's own, which needs 'api: {}' in Traefik's settings: "
@@ -205,13 +220,38 @@ final class TraefikWatch implements AutoCloseable {
         throw new IOException(String.join(", ", faults));
     }
 
-    private TraefikContents read(TraefikApi place) throws IOException {
-        TraefikContents contents = ContentsReader.read(place::list);
+    private Read read(TraefikApi place, Configuration now) throws IOException {
+        JsonNode overview =
+                counts.isPresent() && answering.equals(Optional.of(place)) ? counts.get() : place.overview();
+        Read found = understood(reader.read(place, overview, now.settings().templates()));
+        if (!found.contents().isWhole()) {
+            found = understood(reader.read(place, overview, now.settings().templates()));
+        }
         answering = Optional.of(place);
-        return contents;
+        read = Optional.of(found);
+        return found;
     }
 
-    private void take(TraefikContents contents, URI url, Configuration now) {
+    private Read understood(TraefikLists.Lists lists) {
+        return read.filter(known -> known.lists().equals(lists))
+                .orElseGet(() -> new Read(lists, ContentsReader.read(lists)));
+    }
+
+    /** Its resolvers are dear to ask for, and change with a restart alone. */
+    private boolean usesTlsChallenge(EdgeSettings settings) {
+        Optional<EdgeAdvice> known = advice.filter(before -> before.edge().equals(settings)
+                && failures == 0
+                && looked - askedForSettings < BETWEEN_SETTINGS.toNanos());
+        if (known.isPresent()) {
+            return known.get().tlsChallenge();
+        }
+        askedForSettings = looked;
+        return !settings.resolvers().isEmpty()
+                && answering.filter(TraefikApi::usesTlsChallenge).isPresent();
+    }
+
+    private void take(Read found, URI url, Configuration now) {
+        TraefikContents contents = found.contents();
         Registry registry = now.registry();
         NodeEdge edge = NodeEdge.find(url, now.settings().traefik(), contents.entryPoints());
         OfferRules.Judged judged = judge(
@@ -222,6 +262,7 @@ final class TraefikWatch implements AutoCloseable {
                 .map(TraefikContents.Router::provider)
                 .collect(Collectors.toSet());
         history = history.seen(judged.offered(), providers, clock.instant()).without(judged.kept());
+        EdgeSettings settings = EdgeSettings.read(found.lists(), edge.names());
         Seen next = new Seen(
                 Optional.of(new NodeOffers(
                         edge.url(),
@@ -232,7 +273,8 @@ final class TraefikWatch implements AutoCloseable {
                         judged.home().stream()
                                 .flatMap(one -> one.hosts().stream()
                                         .map(host -> new NodeOffers.HomeRouter(host, one.priority())))
-                                .toList())),
+                                .toList(),
+                        settings.readTimeout())),
                 judged.home(),
                 judged.containers());
         boolean news =
@@ -241,6 +283,11 @@ final class TraefikWatch implements AutoCloseable {
         if (news) {
             changed.run();
         }
+        advice = Optional.of(new EdgeAdvice(
+                settings,
+                usesTlsChallenge(settings),
+                edge.names().certified()
+                        || now.settings().traefik().certificateResolver().isPresent()));
     }
 
     private OfferRules.Judged judge(TraefikContents contents, NodeEdge edge, OfferRules rules) {

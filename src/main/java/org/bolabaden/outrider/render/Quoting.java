@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.render;
 
 /** How a text of any content becomes one word of a proxy's configuration, whatever it holds. */
-final class Quoting {
+public final class Quoting {
     private Quoting() {}
 
     /** One argument in haproxy.cfg: in single quotes nothing is expanded, and a line ends nowhere. */
@@ -26,7 +26,7 @@ final class Quoting {
      * templates first, which would take two of them for a command. Characters beyond 16 bits are one escape each, because
      * Go's YAML refuses surrogates.
      */
-    static String yaml(String text) {
+    public static String yaml(String text) {
         StringBuilder quoted = new StringBuilder("\"");
         text.codePoints().forEach(c -> {
             if (c == '"' || c == '\\') {

@@ -107,6 +107,7 @@ class SidecarWiring {
             MeterRegistry meters,
             CollectorRegistry prometheus,
             @Identifier(StageLoop.NAME) Vertx vertx,
+            Vertx readers,
             @Connector("redis-sentinel") SentinelConnector sentinels)
             throws ConfigurationException {
         Clock clock = Clock.systemUTC();
@@ -129,7 +130,7 @@ class SidecarWiring {
         RegistryStage registry = distribution.explaining(() -> new RegistryStage(files, history, clock, events, force));
         distribution.connect(() -> reload(false));
         ContainerStage containers = new ContainerStage(registry::running, state, events, clock);
-        DiscoveryStage discovery = new DiscoveryStage(containers::running, state, events, clock);
+        DiscoveryStage discovery = new DiscoveryStage(containers::running, state, readers, events, clock);
         Supplier<Registry> services = () -> discovery.running().registry();
         Supplier<NodeSettings> now = () -> discovery.running().settings();
         PlannerThread planner = new PlannerThread(events);
@@ -152,7 +153,7 @@ class SidecarWiring {
                 events);
         witnesses.connect(health, engine);
         CheckSharingStage sharing = new CheckSharingStage(vertx, health, engine, discovery::running);
-        health.setCheckPacing(sharing);
+        health.setCheckPacing(sharing.orWhileUp(discovery::pace));
 
         PrimaryStage primaries = new PrimaryStage(sentinels, state, events, clock);
         primaries.connect(addresses, planner::replan);

@@ -21,8 +21,6 @@ import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.MachineAddresses;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
-import org.bolabaden.outrider.render.Proxy;
-import org.bolabaden.outrider.render.Renderer;
 
 /**
  * A way to Traefik's API that needs no open port: a router at the entry point for visitors, in a file of its own beside the one that is
@@ -43,7 +41,7 @@ public final class ApiRouter {
     private Optional<Written> last = Optional.empty();
 
     /** What was written, and when. */
-    private record Written(Path file, String text, boolean open, long at) {}
+    private record Written(Path file, String text, boolean again, long at) {}
 
     /** Writes nothing yet. */
     public ApiRouter() {
@@ -70,11 +68,7 @@ public final class ApiRouter {
      * @throws IOException when the file cannot be written
      */
     public Optional<TraefikApi> open(List<Template> templates, URI edge) throws IOException {
-        Optional<Path> rendered = templates.stream()
-                .filter(template -> Proxy.of(template) == Proxy.TRAEFIK)
-                .filter(template -> template.input().startsWith(Renderer.BUILTIN))
-                .map(Template::output)
-                .findFirst();
+        Optional<Path> rendered = ProviderFiles.rendered(templates).stream().findFirst();
         if (rendered.isEmpty() || !"https".equals(edge.getScheme())) {
             return Optional.empty();
         }
@@ -93,7 +87,7 @@ public final class ApiRouter {
         long now = System.nanoTime();
         boolean same = last.filter(written -> written.file().equals(file)
                                 && written.text().equals(text)
-                                && (written.open() || now - written.at() < patience.toNanos()))
+                                && (written.again() || now - written.at() < patience.toNanos()))
                         .isPresent()
                 && Files.exists(file);
         if (!same) {
@@ -101,8 +95,9 @@ public final class ApiRouter {
                             written.file().equals(file) && written.text().equals(text))
                     .isPresent();
             boolean open = refused || isOpen(file);
-            write(file, rendered, text, open);
-            last = Optional.of(new Written(file, text, open, now));
+            // It may as well be a Traefik that reads rules as Traefik 2 did. Others warn of that key.
+            write(file, rendered, refused ? text + "      ruleSyntax: \"v3\"\n" : text, open);
+            last = Optional.of(new Written(file, text, refused, now));
         }
     }
 
@@ -111,7 +106,8 @@ public final class ApiRouter {
         return Files.exists(file) && Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     }
 
-    private static void write(Path file, Path rendered, String text, boolean open) throws IOException {
+    /** Writes a file for those who may read the rendered one; unless it is open, for its owner and group alone. */
+    static void write(Path file, Path rendered, String text, boolean open) throws IOException {
         try (AtomicFile.Pending pending = AtomicFile.prepare(file, text.getBytes(StandardCharsets.UTF_8))) {
             Set<PosixFilePermission> mode = new HashSet<>(PosixFilePermissions.fromString("rw-r--r--"));
             if (Files.exists(rendered)) {

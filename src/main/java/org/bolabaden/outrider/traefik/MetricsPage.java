@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,7 +26,17 @@ final class MetricsPage {
      *
      * @param nextPage the number of the next page, as the API has it; empty: none was named
      */
-    record Answer(String text, Optional<String> nextPage) {}
+    record Answer(ByteBuffer body, Optional<String> nextPage) {
+        String text() {
+            return new String(bytes(), StandardCharsets.UTF_8);
+        }
+
+        byte[] bytes() {
+            byte[] bytes = new byte[body.remaining()];
+            body.get(0, bytes);
+            return bytes;
+        }
+    }
 
     /**
      * The page's text. Blocks for some seconds at most.
@@ -37,19 +48,19 @@ final class MetricsPage {
     }
 
     /**
-     * The same in another form.
+     * The same in another form. The connection is kept for the next question, which saves a handshake of TLS each.
      *
      * @param key of an {@link ApiRouter}, which is on this machine: whoever listens here is who it shall be
      */
-    static Answer fetch(URI url, String accept, Optional<String> key) throws IOException {
+    static Answer fetch(URI url, String accept, Optional<TraefikApi.Key> key) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);
         connection.setInstanceFollowRedirects(false);
         connection.setRequestProperty("Accept", accept);
-        key.ifPresent(text -> connection.setRequestProperty(TraefikApi.KEY_HEADER, text));
+        key.ifPresent(own -> connection.setRequestProperty(TraefikApi.KEY_HEADER, own.text()));
         if (key.isPresent() && connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(AnyCertificate.sockets());
+            secure.setSSLSocketFactory(key.get().sockets());
             secure.setHostnameVerifier((host, session) -> true);
         }
         try {
@@ -61,12 +72,13 @@ final class MetricsPage {
                 return new Answer(
                         read(in, System.nanoTime()), Optional.ofNullable(connection.getHeaderField("X-Next-Page")));
             }
-        } finally {
+        } catch (IOException | RuntimeException failed) {
             connection.disconnect();
+            throw failed;
         }
     }
 
-    private static String read(InputStream in, long began) throws IOException {
+    private static ByteBuffer read(InputStream in, long began) throws IOException {
         ByteArrayOutputStream page = new ByteArrayOutputStream();
         byte[] chunk = new byte[CHUNK];
         for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
@@ -78,6 +90,6 @@ final class MetricsPage {
                 throw new IOException("the answer takes too long");
             }
         }
-        return page.toString(StandardCharsets.UTF_8);
+        return ByteBuffer.wrap(page.toByteArray());
     }
 }

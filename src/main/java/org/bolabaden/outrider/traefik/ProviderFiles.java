@@ -10,10 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 import org.bolabaden.outrider.render.Proxy;
 import org.bolabaden.outrider.render.Renderer;
@@ -30,20 +28,30 @@ final class ProviderFiles {
 
     /** Reads them anew. One that cannot be read has nothing, as for Traefik. */
     static ExistingTraefik read(List<Template> templates) {
-        Set<Path> ours = templates.stream()
+        return ofOthers(templates).stream()
+                .map(ProviderFiles::read)
+                .reduce(ExistingTraefik.UNKNOWN, ExistingTraefik::with);
+    }
+
+    /** Those that built-in templates make. */
+    static List<Path> rendered(List<Template> templates) {
+        return templates.stream()
                 .filter(template -> Proxy.of(template) == Proxy.TRAEFIK)
                 .filter(template -> template.input().startsWith(Renderer.BUILTIN))
                 .map(template -> template.output().toAbsolutePath().normalize())
-                .collect(Collectors.toSet());
-        ExistingTraefik all = ExistingTraefik.UNKNOWN;
-        for (Path directory : ours.stream().map(Path::getParent).distinct().toList()) {
-            for (Path file : files(directory)) {
-                if (!ours.contains(file) && !ApiRouter.isFile(file)) {
-                    all = all.with(read(file));
-                }
-            }
-        }
-        return all;
+                .toList();
+    }
+
+    /** Those beside them that are not Outrider's. */
+    static List<Path> ofOthers(List<Template> templates) {
+        List<Path> ours = rendered(templates);
+        return ours.stream()
+                .map(Path::getParent)
+                .distinct()
+                .flatMap(directory -> files(directory).stream())
+                .filter(file -> !ours.contains(file) && !ApiRouter.isFile(file) && !ChallengeRouters.isFile(file))
+                .distinct()
+                .toList();
     }
 
     private static List<Path> files(Path directory) {

@@ -53,6 +53,7 @@ public final class RunningTraefik implements TraefikBeside, Stage {
     private volatile boolean stopped;
     // Of the thread that looks.
     private ExistingTraefik told = ExistingTraefik.UNKNOWN;
+    private final TraefikLists lists = new TraefikLists();
     private int failures;
     // Of whoever renders, one at a time.
     private TraefikMemory memory;
@@ -124,7 +125,7 @@ public final class RunningTraefik implements TraefikBeside, Stage {
      */
     private void ask(URI api, boolean set) {
         try {
-            told = TraefikApi.read(api);
+            told = TraefikApi.at(api).read(lists, settings.get().templates());
             if (failures >= TOLD_AT) {
                 events.emit(Event.info("traefik_api_recovered").reason(api + " answers"));
             }

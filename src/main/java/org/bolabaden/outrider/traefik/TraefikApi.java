@@ -3,8 +3,12 @@ package org.bolabaden.outrider.traefik;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.zip.GZIPInputStream;
+import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.TraefikVersion;
 
@@ -20,22 +26,36 @@ import org.bolabaden.outrider.registry.TraefikVersion;
  *
  * @param key that an {@link ApiRouter} wants; empty: none. Never shown
  */
-public record TraefikApi(URI base, Optional<String> key) {
+public record TraefikApi(URI base, Optional<Key> key) {
     static final String KEY_HEADER = "X-Outrider-Key";
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String INTERNAL = "internal";
-    private static final String FILE = "file";
+    static final String INTERNAL = "internal";
+    static final String FILE = "file";
     // More routers than any Traefik has; a server that names one page after the other without end is none.
     private static final int MOST_PAGES = 100;
     private static final int PER_PAGE = 1000;
+    // The static settings come second in the archive, before the routers.
+    private static final int SETTINGS_BYTES = 1 << 16;
+
+    /**
+     * What opens the API at the entry point for visitors.
+     *
+     * @param sockets the same for all questions, so that they share a connection
+     */
+    public record Key(String text, SSLSocketFactory sockets) {
+        @Override
+        public String toString() {
+            return "a key";
+        }
+    }
 
     /** The one that is there; nobody is asked yet. */
     public static TraefikApi at(URI base) {
         return new TraefikApi(URI.create(base.toString().replaceFirst("/+(api/*)?$", "")), Optional.empty());
     }
 
-    static TraefikApi by(URI base, String key) {
-        return new TraefikApi(base, Optional.of(key));
+    static TraefikApi by(URI base, String key) throws IOException {
+        return new TraefikApi(base, Optional.of(new Key(key, AnyCertificate.sockets())));
     }
 
     @Override
@@ -55,20 +75,20 @@ public record TraefikApi(URI base, Optional<String> key) {
      *
      * @throws IOException when it does not answer, or somebody else does; the message says what came
      */
-    static ExistingTraefik read(URI base) throws IOException {
-        TraefikApi api = new TraefikApi(base, Optional.empty());
-        JsonNode version = api.get("version").node();
+    ExistingTraefik read(TraefikLists reader, List<NodeSettings.Template> templates) throws IOException {
+        JsonNode version = get("version");
         if (!version.has("Version")) {
             throw new IOException(base + "/api/version answers, and is not Traefik's");
         }
+        TraefikLists.Lists lists = reader.read(this, overview(), templates);
         Map<String, Set<String>> entryPoints = new HashMap<>();
-        for (JsonNode entryPoint : api.list("entrypoints")) {
+        for (JsonNode entryPoint : lists.entryPoints()) {
             entryPoints.put(
                     entryPoint.path("name").asText(),
                     Set.copyOf(texts(entryPoint.path("http").path("middlewares"))));
         }
         Map<String, LoginMiddlewares.Kind> middlewares = new HashMap<>();
-        for (JsonNode middleware : api.list("http/middlewares")) {
+        for (JsonNode middleware : lists.middlewares()) {
             String provider = middleware.path("provider").asText();
             middlewares.put(
                     middleware.path("name").asText(),
@@ -79,22 +99,13 @@ public record TraefikApi(URI base, Optional<String> key) {
                                     .toList()));
         }
         List<ForeignRouter> routers = new ArrayList<>();
-        Optional<Boolean> oldRules = Optional.empty();
-        for (JsonNode router : api.list("http/routers")) {
-            if (router.path("provider").asText().equals(INTERNAL)) {
-                continue;
-            }
-            boolean ours = isOurs(router);
-            if (!ours) {
+        for (JsonNode router : lists.routers()) {
+            if (!router.path("provider").asText().equals(INTERNAL)) {
                 routers.add(router(router, entryPoints));
-            }
-            // Where a router has none, the usual one is filled in; of ours only these have one of their own.
-            if (!router.path("name").asText().contains(":static@") && (oldRules.isEmpty() || ours)) {
-                oldRules = Optional.of(router.path("ruleSyntax").asText().equals("v2"));
             }
         }
         return new ExistingTraefik(
-                TraefikVersion.parse(version.path("Version").asText()), oldRules, routers, middlewares, true);
+                TraefikVersion.parse(version.path("Version").asText()), lists.oldRules(), routers, middlewares, true);
     }
 
     /** By what every router of {@code builtin:traefik-http} has, also those of earlier releases. */
@@ -134,12 +145,23 @@ public record TraefikApi(URI base, Optional<String> key) {
     }
 
     /**
-     * How many routers, services and middlewares it has. That costs it little.
+     * How many routers, services and middlewares it has, and which providers. That costs it little.
      *
      * @throws IOException when it does not say; the message says why
      */
-    public JsonNode counts() throws IOException {
-        return get("overview").node().path("http");
+    public JsonNode overview() throws IOException {
+        return get("overview");
+    }
+
+    /** Whether one of its resolvers proves names by TLS-ALPN-01, as far as it says: Traefik 3.3 and later do. */
+    public boolean usesTlsChallenge() {
+        try (InputStream archive = new GZIPInputStream(
+                new ByteArrayInputStream(fetch("support-dump").bytes()))) {
+            return new String(archive.readNBytes(SETTINGS_BYTES), StandardCharsets.ISO_8859_1)
+                    .contains("\"tlsChallenge\":");
+        } catch (IOException older) {
+            return false;
+        }
     }
 
     /**
@@ -148,36 +170,55 @@ public record TraefikApi(URI base, Optional<String> key) {
      * @throws IOException when one of them cannot be had; the message says why
      */
     public List<JsonNode> list(String path) throws IOException {
-        List<JsonNode> all = new ArrayList<>();
+        return entries(path, pages(path, ""));
+    }
+
+    /** The pages of a list as they come, with the entries that have that word in their name or rule. */
+    List<MetricsPage.Answer> pages(String path, String search) throws IOException {
+        List<MetricsPage.Answer> all = new ArrayList<>();
+        String filter = search.isEmpty() ? "" : "&search=" + URLEncoder.encode(search, StandardCharsets.UTF_8);
         int page = 1;
-        for (int read = 0; read < MOST_PAGES; read++) {
-            Page answer = get(path + "?per_page=" + PER_PAGE + "&page=" + page);
-            if (!answer.node().isArray()) {
-                throw new IOException(base + "/api/" + path + " answers no list");
-            }
-            answer.node().forEach(all::add);
+        while (all.size() < MOST_PAGES) {
+            all.add(fetch(path + "?per_page=" + PER_PAGE + "&page=" + page + filter));
+            int next = all.getLast()
+                    .nextPage()
+                    .filter(number -> number.matches("[0-9]{1,6}"))
+                    .map(Integer::parseInt)
+                    .orElse(0);
             // After the last one it names the first.
-            if (answer.next() <= page) {
+            if (next <= page) {
                 return all;
             }
-            page = answer.next();
+            page = next;
         }
         throw new IOException(base + "/api/" + path + " has more than " + MOST_PAGES + " pages");
     }
 
-    private record Page(JsonNode node, int next) {}
+    List<JsonNode> entries(String path, List<MetricsPage.Answer> pages) throws IOException {
+        List<JsonNode> all = new ArrayList<>();
+        for (MetricsPage.Answer page : pages) {
+            JsonNode list = json(path, page);
+            if (!list.isArray()) {
+                throw new IOException(base + "/api/" + path + " answers no list");
+            }
+            list.forEach(all::add);
+        }
+        return all;
+    }
 
-    private Page get(String path) throws IOException {
-        URI url = URI.create(base + "/api/" + path);
-        MetricsPage.Answer answer = MetricsPage.fetch(url, "application/json", key);
+    private JsonNode get(String path) throws IOException {
+        return json(path, fetch(path));
+    }
+
+    private MetricsPage.Answer fetch(String path) throws IOException {
+        return MetricsPage.fetch(URI.create(base + "/api/" + path), "application/json", key);
+    }
+
+    private JsonNode json(String path, MetricsPage.Answer answer) throws IOException {
         try {
-            int next = answer.nextPage()
-                    .filter(number -> number.matches("[0-9]{1,6}"))
-                    .map(Integer::parseInt)
-                    .orElse(0);
-            return new Page(JSON.readTree(answer.text()), next);
+            return JSON.readTree(answer.text());
         } catch (JsonProcessingException other) {
-            throw new IOException(url + " answers no JSON, so that it is not Traefik's API", other);
+            throw new IOException(base + "/api/" + path + " answers no JSON, so that it is not Traefik's API", other);
         }
     }
 

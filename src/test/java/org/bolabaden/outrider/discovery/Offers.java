@@ -79,7 +79,8 @@ final class Offers {
                 word.entryPoints(),
                 word.routes(),
                 word.closed(),
-                List.of(new NodeOffers.HomeRouter(host, priority)));
+                List.of(new NodeOffers.HomeRouter(host, priority)),
+                word.readTimeout());
     }
 
     /** The word of a node whose Traefik is at that address. */
@@ -90,6 +91,7 @@ final class Offers {
                 new EntryPoints(Optional.of("websecure"), Optional.of("web"), true, false),
                 List.of(routes),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

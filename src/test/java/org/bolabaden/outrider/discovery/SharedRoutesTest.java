@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -84,7 +85,8 @@ class SharedRoutesTest {
                 at("10.8.0.1").entryPoints(),
                 List.of(),
                 List.of(SHOP),
-                List.of());
+                List.of(),
+                Optional.empty());
 
         assertThat(merged(Map.of(ONE, closing, TWO, at("10.8.0.2", route(SHOP)))))
                 .isEmpty();

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +37,7 @@ class ApiRouterTest {
             await().atMost(Duration.ofSeconds(20)).until(() -> !routers(api).isEmpty());
 
             assertThat(routers(api)).filteredOn(TraefikApi::isOurs).hasSize(1);
-            assertThat(routers(new TraefikApi(edge, Optional.of("another")))).isEmpty();
+            assertThat(routers(TraefikApi.by(edge, "another"))).isEmpty();
             assertThat(api).hasToString(edge.toString());
             Path file = rendered.resolveSibling("outrider-api.yaml");
             assertThat(mode(file)).isEqualTo("rw-r-----");

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.bolabaden.outrider.registry.CachePolicy;
 import org.bolabaden.outrider.traefik.Renderings.ServiceBuilder;
 import org.junit.jupiter.api.AfterEach;
@@ -64,7 +65,7 @@ class BesideRoutersTest {
         traefik.write(
                 "ours.yaml",
                 Renderings.on("node1.example.org")
-                        .beside(TraefikApi.read(traefik.metrics().resolve("/")))
+                        .beside(TraefikApi.at(traefik.metrics().resolve("/")).read(new TraefikLists(), List.of()))
                         .with(service)
                         .text());
         await().atMost(Duration.ofSeconds(10))

@@ -88,7 +88,8 @@ class RunningTraefikTest {
                 .start()) {
             traefik.awaitRouter("a0000");
 
-            ExistingTraefik found = TraefikApi.read(traefik.metrics().resolve("/"));
+            ExistingTraefik found =
+                    TraefikApi.at(traefik.metrics().resolve("/")).read(new TraefikLists(), List.of());
 
             assertThat(found.routers()).hasSize(1_101);
         }

@@ -88,6 +88,8 @@ public final class TraefikProcess implements AutoCloseable {
         private Duration throttle = Duration.ofMillis(100);
         private final Map<String, String> environment = new LinkedHashMap<>();
         private String more = "";
+        private final Map<String, String> options = new LinkedHashMap<>();
+        private boolean rest;
 
         private Builder() {}
 
@@ -98,6 +100,18 @@ public final class TraefikProcess implements AutoCloseable {
 
         public Builder entryPoint(String name, int port) {
             ports.put(name, port);
+            return this;
+        }
+
+        /** Further keys of an entry point, such as {@code allowACMEByPass: true}. */
+        public Builder options(String entryPoint, String keys) {
+            options.put(entryPoint, ", " + keys);
+            return this;
+        }
+
+        /** With a second provider, which takes what is {@link TraefikProcess#put}. */
+        public Builder rest() {
+            rest = true;
             return this;
         }
 
@@ -136,8 +150,10 @@ public final class TraefikProcess implements AutoCloseable {
 
     private String settings(Builder builder) {
         StringBuilder text = new StringBuilder("entryPoints:\n");
-        builder.ports.forEach((name, port) -> text.append("  " + name + ": {address: '127.0.0.1:" + port + "'}\n"));
-        return text + """
+        builder.ports.forEach((name, port) -> text.append(
+                "  " + name + ": {address: '127.0.0.1:" + port + "'" + builder.options.getOrDefault(name, "") + "}\n"));
+        return text
+                + """
               traefik: {address: '127.0.0.1:%d'}
             api: {insecure: true, dashboard: false}
             global: {checkNewVersion: false, sendAnonymousUsage: false}
@@ -145,7 +161,9 @@ public final class TraefikProcess implements AutoCloseable {
             providers:
               providersThrottleDuration: %dms
               file: {directory: '%s', watch: true}
-            """.formatted(apiPort, log(), builder.throttle.toMillis(), provided()) + builder.more;
+            """.formatted(apiPort, log(), builder.throttle.toMillis(), provided())
+                + (builder.rest ? "  rest: {insecure: true}\n" : "")
+                + builder.more;
     }
 
     /** Where its metrics are, when it is started with {@code metrics: {prometheus: {}}}. */
@@ -175,6 +193,15 @@ public final class TraefikProcess implements AutoCloseable {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /** Gives it routers without a file, as labels do. */
+    public void put(String json) throws IOException, InterruptedException {
+        http.send(
+                HttpRequest.newBuilder(URI.create(apiUrl() + "/api/providers/rest"))
+                        .PUT(HttpRequest.BodyPublishers.ofString(json))
+                        .build(),
+                HttpResponse.BodyHandlers.discarding());
     }
 
     public void delete(String name) {

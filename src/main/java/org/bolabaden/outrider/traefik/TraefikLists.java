@@ -1,0 +1,167 @@
+package org.bolabaden.outrider.traefik;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.registry.NodeSettings;
+
+/**
+ * Reads what a Traefik has again and again, at a cost that grows with this node's containers and not with the fleet's. Not for several
+ * threads.
+ *
+ * <p>For a thousand names of other nodes Traefik has three thousand routers of ours, and its API cannot leave them out. But it can
+ * search: so a large Traefik is asked for each provider but that of files, and for everything only when a file of the user's has
+ * changed, and every two minutes. A list that comes as it came before is not parsed.
+ */
+public final class TraefikLists {
+    private static final String ROUTERS = "http/routers";
+    private static final String SERVICES = "http/services";
+    private static final Pattern NEW_MATCHER = Pattern.compile("Header|PathRegexp|HostRegexp\\(`\\^[^(]");
+    // Up to so many routers, all of them cost no more than a question for each provider.
+    private static final int FEW = 200;
+    private static final Duration BETWEEN_WHOLE_READS = Duration.ofMinutes(2);
+    // Traefik's providersThrottleDuration, and the time that it takes for a large directory.
+    private static final Duration TAKES_A_FILE = Duration.ofSeconds(6);
+
+    private final Map<String, Parsed> parsed = new HashMap<>();
+    private Optional<Whole> whole = Optional.empty();
+    private Map<Path, Long> files = Map.of();
+    private long filesChanged = System.nanoTime() - TAKES_A_FILE.toNanos();
+
+    /**
+     * The lists of the API.
+     *
+     * @param routers without ours
+     * @param oldRules whether rules are read as Traefik 2 did; empty: no router tells
+     */
+    public record Lists(
+            List<JsonNode> entryPoints,
+            List<JsonNode> routers,
+            List<JsonNode> services,
+            List<JsonNode> middlewares,
+            Optional<Boolean> oldRules) {}
+
+    private record Parsed(List<MetricsPage.Answer> pages, List<JsonNode> entries) {}
+
+    private record Whole(URI from, long at, Lists lists) {}
+
+    /**
+     * What it has now.
+     *
+     * @param overview as it has just answered
+     * @param templates which say where its files are
+     * @throws IOException when a part cannot be had: half of it is nothing
+     */
+    public Lists read(TraefikApi api, JsonNode overview, List<NodeSettings.Template> templates) throws IOException {
+        Optional<Whole> before = whole;
+        // A Traefik that fails or has little may be starting, with other settings.
+        whole = Optional.empty();
+        if (overview.at("/http/routers/total").asInt() <= FEW
+                || ProviderFiles.rendered(templates).isEmpty()) {
+            return all(api, list(api, ROUTERS, ""), list(api, SERVICES, ""));
+        }
+        long now = System.nanoTime();
+        boolean edited = hasEditedFiles(templates, now);
+        if (edited
+                || before.filter(last ->
+                                last.from().equals(api.base()) && now - last.at() < BETWEEN_WHOLE_READS.toNanos())
+                        .isEmpty()) {
+            Lists lists = all(api, api.list(ROUTERS), api.list(SERVICES));
+            whole = Optional.of(new Whole(api.base(), now, lists));
+            return lists;
+        }
+        Lists known = before.orElseThrow().lists();
+        Set<String> providers = providers(overview, known);
+        Lists lists = new Lists(
+                known.entryPoints(),
+                renewed(api, ROUTERS, known.routers(), providers),
+                renewed(api, SERVICES, known.services(), providers),
+                list(api, "http/middlewares", ""),
+                known.oldRules());
+        whole = before;
+        return lists;
+    }
+
+    private boolean hasEditedFiles(List<NodeSettings.Template> templates, long now) {
+        Map<Path, Long> before = files;
+        files = ProviderFiles.ofOthers(templates).stream()
+                .collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
+        if (!files.equals(before)) {
+            filesChanged = now;
+        }
+        return now - filesChanged < TAKES_A_FILE.toNanos();
+    }
+
+    private Lists all(TraefikApi api, List<JsonNode> routers, List<JsonNode> services) throws IOException {
+        return new Lists(
+                list(api, "entrypoints", ""),
+                routers.stream().filter(router -> !TraefikApi.isOurs(router)).toList(),
+                services,
+                list(api, "http/middlewares", ""),
+                oldRules(routers));
+    }
+
+    /** Where a router has no syntax, the usual one is filled in. Those of ours that need the new one may say so themselves. */
+    private static Optional<Boolean> oldRules(List<JsonNode> routers) {
+        List<JsonNode> ours = routers.stream()
+                .filter(TraefikApi::isOurs)
+                .filter(router ->
+                        !NEW_MATCHER.matcher(router.path("rule").asText()).find())
+                .toList();
+        Predicate<JsonNode> isOld = router -> router.path("ruleSyntax").asText().equals("v2");
+        return ours.isEmpty()
+                ? routers.stream()
+                        .filter(router -> !provider(router).equals(TraefikApi.INTERNAL) && !TraefikApi.isOurs(router))
+                        .findFirst()
+                        .map(isOld::test)
+                : Optional.of(ours.stream().anyMatch(isOld));
+    }
+
+    /** Those whose entries change without a file. */
+    private static Set<String> providers(JsonNode overview, Lists known) {
+        Set<String> providers = new TreeSet<>();
+        overview.path("providers").forEach(name -> providers.add(name.asText().toLowerCase(Locale.ROOT)));
+        known.routers().forEach(router -> providers.add(provider(router)));
+        providers.removeAll(Set.of(TraefikApi.FILE, TraefikApi.INTERNAL));
+        return providers;
+    }
+
+    private List<JsonNode> renewed(TraefikApi api, String path, List<JsonNode> known, Set<String> providers)
+            throws IOException {
+        List<JsonNode> entries = new ArrayList<>(known);
+        entries.removeIf(entry -> providers.contains(provider(entry)));
+        for (String provider : providers) {
+            list(api, path, "@" + provider).stream()
+                    .filter(entry -> provider(entry).equals(provider))
+                    .forEach(entries::add);
+        }
+        return entries;
+    }
+
+    private List<JsonNode> list(TraefikApi api, String path, String search) throws IOException {
+        List<MetricsPage.Answer> pages = api.pages(path, search);
+        Parsed last = parsed.get(path + search);
+        if (last == null || !last.pages().equals(pages)) {
+            last = new Parsed(pages, api.entries(path, pages));
+            parsed.put(path + search, last);
+        }
+        return last.entries();
+    }
+
+    private static String provider(JsonNode entry) {
+        return entry.path("provider").asText();
+    }
+}

@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.process.FreePorts;
+import org.bolabaden.outrider.registry.EntryPoints;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.traefik.TraefikApi;
+import org.bolabaden.outrider.traefik.TraefikLists;
+import org.bolabaden.outrider.traefik.TraefikProcess;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What is said of the settings of a real Traefik. */
+@Tag("slow")
+class EdgeAdviceTest {
+    @TempDir
+    Path directory;
+
+    private List<String> advice(String entryPoint, String challenges, String limit, boolean hasResolver)
+            throws IOException {
+        try (TraefikProcess traefik = TraefikProcess.traefik()
+                .options("web", entryPoint)
+                .settings(
+                        "certificatesResolvers: {le: {acme: {storage: %s/acme.json, caServer: 'https://127.0.0.1:%d/', %s}}}"
+                                .formatted(directory, FreePorts.next(), challenges))
+                .file("labels.yaml", """
+                        http:
+                          routers: {shop: {rule: "Host(`shop.example.org`)", service: noop@internal, middlewares: [slow], tls: {certResolver: le}}}
+                          middlewares: {slow: {rateLimit: {%s}}}
+                        """.formatted(limit))
+                .start()) {
+            traefik.awaitRouter("shop");
+            TraefikApi api = TraefikApi.at(URI.create(traefik.apiUrl()));
+            EdgeSettings settings = EdgeSettings.read(
+                    new TraefikLists().read(api, api.overview(), List.of()),
+                    new EntryPoints(Optional.empty(), Optional.of("web"), false, false));
+            return new EdgeAdvice(settings, api.usesTlsChallenge(), hasResolver)
+                    .lines(
+                            new NodeAddresses(Optional.of(List.of(InetAddress.ofLiteral("10.8.0.2")))),
+                            Map.of(new NodeName("node2"), Offers.at("10.8.0.2", Offers.route("cloud.example.org"))));
+        }
+    }
+
+    @Test
+    void whatWorksOnOneHostAloneIsNamedWithWhatToWrite() throws IOException {
+        assertThat(String.join(
+                        "\n",
+                        advice(
+                                "asDefault: true",
+                                "httpChallenge: {entryPoint: web}, tlsChallenge: {}",
+                                "average: 5",
+                                false)))
+                .hasLineCount(6)
+                .contains(
+                        "allowACMEByPass: true on Traefik's entry point web",
+                        "TLS-ALPN-01",
+                        "cert_resolver in watcher.yaml, as labels have it: le",
+                        "forwardedHeaders.trustedIPs",
+                        "rate limit slow@file",
+                        "on node2 break here after 60 s");
+    }
+
+    @Test
+    void whoHasFollowedItHearsNoMore() throws IOException {
+        assertThat(advice(
+                        "allowACMEByPass: true, forwardedHeaders: {trustedIPs: [10.8.0.0/24]}, transport: {respondingTimeouts: {readTimeout: 0s}}",
+                        "httpChallenge: {entryPoint: web}",
+                        "average: 5, sourceCriterion: {requestHeaderName: X-Real-Ip}",
+                        true))
+                .isEmpty();
+    }
+}
