@@ -4,202 +4,303 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.acceptance.Outcome;
+import org.bolabaden.outrider.acceptance.Request;
+import org.bolabaden.outrider.acceptance.Scenario;
+import org.bolabaden.outrider.registry.Hops;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/**
- * Three Docker hosts with a Traefik of their user's, set up as docs/discovery.md says: containers with ordinary labels, of which
- * nothing is published and nothing is written down.
- */
+/** Forty containers with ordinary labels on three Docker hosts, of which nothing is published and nothing is written down. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(0)
 class ContainersWithLabels {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String VISITOR = "10.99.0.99";
-    private static final String LOGIN = "me:secret";
+    private static final int APPLICATIONS = 40;
+    private static final List<String> HOPS =
+            List.of("X-Outrider-Hop;", "X-Outrider-Hop: 1", "X-Outrider-Hop: 2", "X-Outrider-Hop: 3");
 
-    private static DockerHosts hosts;
-    private static final List<DockerHost> NODES = new ArrayList<>();
+    private static TraefikHosts hosts;
 
     @BeforeAll
     static void threeHosts() throws IOException {
-        hosts = new DockerHosts();
-        Path executable = Debian.executable();
-        Path shared = hosts.directory();
-        for (int number = 1; number <= 3; number++) {
-            NODES.add(hosts.up(number));
-        }
-        NODES.getFirst().sh("""
-                cd '%s'
-                openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 9 -subj /CN=nodes \\
-                    -addext 'subjectAltName=DNS:*.example.org' -keyout nodes.key -out nodes-ca.pem 2>/dev/null
-                cat >echo.conf <<'END'
-                server {
-                    listen 80 default_server;
-                    location / { default_type text/plain; return 200 "$hostname $host $request_uri $http_x_real_ip\\n"; }
-                }
-                END
-                """.formatted(shared));
-        NODES.forEach(node -> begin(node, shared, executable));
-    }
-
-    private static void begin(DockerHost node, Path shared, Path executable) {
-        String addresses =
-                String.join(", ", NODES.stream().map(DockerHost::address).toList());
-        String nodes = String.join(
-                "\n",
-                NODES.stream()
-                        .map(one -> "  %s: {address: %s}".formatted(one, one.address()))
-                        .toList());
-        node.sh("""
-                mkdir -p /etc/traefik/dynamic
-                cat >/etc/traefik/traefik.yml <<'END'
-                api: {}
-                providers:
-                  providersThrottleDuration: 200ms
-                  docker: {exposedByDefault: false}
-                  file: {directory: /etc/traefik/dynamic, watch: true}
-                entryPoints:
-                  web: {address: ":80"}
-                  websecure:
-                    address: ":443"
-                    forwardedHeaders: {trustedIPs: [%2$s]}
-                END
-                cat >/etc/traefik/dynamic/certificate.yaml <<'END'
-                tls: {stores: {default: {defaultCertificate: {certFile: %1$s/nodes-ca.pem, keyFile: %1$s/nodes.key}}}}
-                END
-                docker run -d --name traefik --network host -v /etc/traefik:/etc/traefik -v %1$s:%1$s:ro \\
-                    -v /run/docker.sock:/var/run/docker.sock:ro traefik:v3.7.13
-                cat >/etc/bolabaden/watcher.yaml <<'END'
-                discovery: {ca_file: %1$s/nodes-ca.pem}
-                templates: [{input: "builtin:traefik-http", output: /etc/traefik/dynamic/outrider.yaml}]
-                api: {listen: "%3$s:9180"}
-                state_dir: /var/lib/bolabaden/outrider
-                END
-                printf 'version: 1\\nnodes:\\n%%s\\n' '%4$s' >/etc/bolabaden/services.yaml
-                setsid %5$s run >/run/outrider.log 2>&1 </dev/null &
-                """.formatted(shared, addresses, node.address(), nodes, executable));
+        hosts = new TraefikHosts();
+        hosts.start();
     }
 
     @AfterAll
-    static void down() {
+    static void down() throws IOException {
         hosts.close();
     }
 
-    /** Starts one with these labels, behind {@code traefik.}; nothing of it is published. */
-    private static void run(DockerHost node, String name, String... labels) {
-        Stream<String> always = Stream.of("enable=true", "http.services." + name + ".loadbalancer.server.port=80");
-        List<String> words = Stream.concat(always, Arrays.stream(labels))
-                .map(label -> "--label 'traefik." + label + "'")
-                .toList();
-        node.sh(
-                "docker run -d --name %1$s --hostname %1$s %2$s -v %3$s/echo.conf:/etc/nginx/sites-enabled/default:ro nginx:1.29"
-                        .formatted(name, String.join(" ", words), hosts.directory()));
-    }
-
-    /** What that node answers a visitor over TLS: its last line is the status. */
-    private static String get(DockerHost node, String url, String... options) {
-        List<String> command = new ArrayList<>(List.of(
-                "curl", "-sS", "-m", "5", "--cacert", hosts.directory() + "/nodes-ca.pem", "-w", "%{http_code}"));
-        command.addAll(List.of("--resolve", "*:443:" + node.address()));
-        command.addAll(List.of(options));
-        command.add(url);
-        return Debian.run(20, hosts.network().on(DockerHosts.VISITOR, command).toArray(String[]::new))
-                .said();
+    @AfterEach
+    void visitorsLeave() {
+        hosts.stopVisitors();
     }
 
     private static void everyNodeAnswers(String expected, String url, String... options) {
-        for (DockerHost node : NODES) {
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(get(node, url, options))
-                            .as("%s at %s", url, node)
-                            .isEqualTo(expected));
+        for (DockerHost node : hosts.all()) {
+            await(url + " at " + node)
+                    .atMost(TraefikHosts.PATIENCE)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(300))
+                    .until(() -> hosts.get(node, url, options), expected::equals);
+        }
+    }
+
+    private static String echo(String container, String host, String path) {
+        return String.join(" ", container, host, path, VISITOR) + "\n200";
+    }
+
+    /** Each fourth has a login, two hosts, a path of another node's host, or no rule at all. */
+    private static String application(int number) {
+        String name = "app" + number;
+        return switch (number % 4) {
+            case 0 -> hosts.container(name);
+            case 1 ->
+                hosts.container(
+                        name,
+                        ".rule=Host(`app" + (number - 1) + ".example.org`) && PathPrefix(`/help`)",
+                        ".middlewares=" + name,
+                        "http.middlewares." + name + ".stripprefix.prefixes=/help");
+            case 2 ->
+                hosts.container(
+                        name,
+                        ".rule=Host(`" + name + ".example.org`) || Host(`old-" + name + ".example.org`) || Host(`"
+                                + name + ".node" + (1 + number % 3) + ".example.org`)");
+            default ->
+                hosts.container(
+                        name,
+                        ".rule=Host(`" + name + ".example.org`)",
+                        ".middlewares=" + name,
+                        "http.middlewares." + name + ".basicauth.users=me:{SHA}W6ph5Mm5Pz8GgiULbPgzG37mj9g=");
+        };
+    }
+
+    private static void allAnswerEverywhere() {
+        for (int number = 0; number < APPLICATIONS; number++) {
+            String name = "app" + number;
+            String host =
+                    (number % 4 == 1 ? "app" + (number - 1) : number % 4 == 2 ? "old-" + name : name) + ".example.org";
+            String site = "https://" + host + (number % 4 == 1 ? "/help" : "");
+            everyNodeAnswers(echo(name, host, "/cart?id=1"), site + "/cart?id=1", "-u", "me:password");
         }
     }
 
     @Test
     @Order(1)
-    void everyNodeAnswersForAContainerAndItSeesTheVisitor() {
-        run(
-                NODES.get(0),
-                "shop",
-                "http.routers.shop.rule=Host(`shop.example.org`)",
-                "http.routers.shop.entrypoints=websecure",
-                "http.routers.shop.tls=true");
+    void fortyStartAtOnceAndEachAnswersAtEachNodeAndSeesTheVisitor() {
+        hosts.node(1).sh(hosts.container("nonsense", ".rule=Host(`nonsense"));
+        IntStream.range(0, 3)
+                .mapToObj(node -> CompletableFuture.runAsync(
+                        () -> hosts.node(node + 1)
+                                .sh(IntStream.range(0, APPLICATIONS)
+                                                .filter(number -> number % 3 == node)
+                                                .mapToObj(number -> application(number) + " &\n")
+                                                .collect(Collectors.joining())
+                                        + "wait"),
+                        Thread::startVirtualThread))
+                .toList()
+                .forEach(CompletableFuture::join);
 
-        everyNodeAnswers("shop shop.example.org /cart?id=1 " + VISITOR + "\n200", "https://shop.example.org/cart?id=1");
+        allAnswerEverywhere();
+        assertThat(hosts.node(1).sh(TraefikHosts.outrider() + " discovered"))
+                .contains("nonsense@docker", "has this node's name in it")
+                .doesNotContain("warning");
     }
 
     @Test
     @Order(2)
-    void aLoginIsAskedForAtEveryNode() {
-        run(
-                NODES.get(1),
-                "blog",
-                "http.routers.blog.rule=Host(`blog.example.org`)",
-                "http.routers.blog.entrypoints=websecure",
-                "http.routers.blog.tls=true",
-                "http.routers.blog.middlewares=login",
-                // As `openssl passwd -apr1` makes it of "secret".
-                "http.middlewares.login.basicauth.users=me:"
-                        + NODES.get(1).sh("openssl passwd -apr1 secret").strip());
-
-        everyNodeAnswers("blog blog.example.org / " + VISITOR + "\n200", "https://blog.example.org/", "-u", LOGIN);
-        everyNodeAnswers("401 Unauthorized\n401", "https://blog.example.org/");
+    void noAnswerIsEmptyOrCut() {
+        for (DockerHost node : hosts.all()) {
+            for (String version : List.of("--http1.1", "--http2")) {
+                String answers = hosts.get(node, "https://app[0-36:4].example.org/large?[1-5]", version);
+                assertThat(answers.equals((TraefikHosts.large() + "200").repeat(50)))
+                        .as("fifty whole answers of %s by %s", node, version)
+                        .isTrue();
+            }
+        }
     }
 
     @Test
     @Order(3)
-    void pathsOfOneHostLeadToContainersOnDifferentNodes() {
-        run(
-                NODES.get(0),
-                "site",
-                "http.routers.site.rule=Host(`site.example.org`)",
-                "http.routers.site.entrypoints=websecure",
-                "http.routers.site.tls=true");
-        run(
-                NODES.get(2),
-                "help",
-                "http.routers.help.rule=Host(`site.example.org`) && PathPrefix(`/help`)",
-                "http.routers.help.entrypoints=websecure",
-                "http.routers.help.tls=true",
-                "http.routers.help.middlewares=help",
-                "http.middlewares.help.stripprefix.prefixes=/help");
+    void whatTheOwnerForbidsIsForbiddenAtEveryDoorWhateverAVisitorSends() {
+        hosts.node(2)
+                .sh(hosts.container(
+                        "office",
+                        ".middlewares=office",
+                        "http.middlewares.office.ipallowlist.sourcerange=10.8.0.0/24"));
+        hosts.node(2).sh(hosts.container("vault", ".tls.options=clients@file"));
+        everyNodeAnswers("401 Unauthorized\n401", "https://app3.example.org/");
+        everyNodeAnswers("Forbidden403", "https://office.example.org/");
+        await().atMost(TraefikHosts.PATIENCE)
+                .until(
+                        () -> hosts.get(
+                                hosts.node(2),
+                                "https://vault.example.org/",
+                                "--cert",
+                                hosts.file("client.pem").toString(),
+                                "--key",
+                                hosts.file("client.key").toString()),
+                        "served by vault\n200"::equals);
 
-        everyNodeAnswers("site site.example.org /news " + VISITOR + "\n200", "https://site.example.org/news");
-        everyNodeAnswers("help site.example.org /first " + VISITOR + "\n200", "https://site.example.org/help/first");
+        String list = Hops.LIST + ": " + Hops.list(List.of("10.8.0.0/24"));
+        for (DockerHost node : hosts.all()) {
+            for (String hop : HOPS) {
+                assertThat(hosts.get(
+                                node,
+                                "https://{app3,office,vault}.example.org/",
+                                "-H",
+                                hop,
+                                "-H",
+                                list,
+                                "-H",
+                                "X-Forwarded-For: 10.8.0.1",
+                                "-H",
+                                "X-Real-Ip: 10.8.0.1"))
+                        .as("%s with %s", node, hop)
+                        .containsAnyOf("401", "418")
+                        .doesNotContain("served by");
+            }
+        }
     }
 
     @Test
     @Order(4)
-    void whenItsHostDiesItsTwinAnswers() {
-        for (DockerHost node : List.of(NODES.get(0), NODES.get(2))) {
-            run(
-                    node,
-                    "twin",
-                    "http.routers.twin.rule=Host(`twin.example.org`)",
-                    "http.routers.twin.entrypoints=websecure",
-                    "http.routers.twin.tls=true");
-        }
-        everyNodeAnswers("twin twin.example.org / " + VISITOR + "\n200", "https://twin.example.org/");
+    void eachNodeGetsItsCertificateByHttpThoughTheAuthorityAsksAnotherOne() {
+        hosts.node(3).sh(hosts.container("deep", ".rule=Host(`beyond.wildcard.example.org`)"));
 
-        NODES.get(2).crash();
+        everyNodeAnswers("served by deep\n200", "https://beyond.wildcard.example.org/");
+    }
 
-        for (DockerHost node : NODES.subList(0, 2)) {
-            await().atMost(PATIENCE)
-                    .untilAsserted(() ->
-                            assertThat(get(node, "https://twin.example.org/")).endsWith("\n200"));
+    @Test
+    @Order(5)
+    void aNewContainerIsAnsweredByEveryNodeWithinASecond() {
+        hosts.awaitWell();
+        double[] seconds = IntStream.range(0, 9)
+                .mapToDouble(number -> hosts.secondsUntilAllAnswer(hosts.node(1 + number % 3), "new" + number))
+                .sorted()
+                .toArray();
+
+        System.out.printf(
+                "labels: answered by every node after %.2f s (median), %.2f s (worst)%n", seconds[4], seconds[8]);
+        assertThat(seconds[4]).isLessThanOrEqualTo(1);
+    }
+
+    /** Starts it on the first and the last node, and has visitors come. */
+    private static Scenario twins(String name, int rate, String title) throws IOException {
+        Stream.of(1, 3).forEach(number -> hosts.node(number).sh(hosts.container(name)));
+        everyNodeAnswers("served by " + name + "\n200", "https://" + name + ".example.org/");
+        hosts.visit(name + ".example.org", rate);
+        return new Scenario(hosts, "labels: " + title);
+    }
+
+    private static void allWereServedBy(String name, Outcome outcome) {
+        outcome.neverFailed(name + ".example.org");
+        assertThat(outcome.visits()).extracting(Request::server).containsOnly(name);
+    }
+
+    @Test
+    @Order(6)
+    void aRedeployLosesNobody() throws Exception {
+        allWereServedBy(
+                "shop",
+                twins("shop", 500, "outrider redeploy")
+                        .happens(() -> hosts.node(1)
+                                .sh(TraefikHosts.outrider() + " redeploy shop -- sh -c \"docker rm -f shop && "
+                                        + hosts.container("shop") + "\""))
+                        .mended(() -> {}));
+    }
+
+    @Test
+    @Order(7)
+    void aDrainedStopLosesNobody() throws Exception {
+        String backend = " wiki.example.org/10.8.0.1:443";
+        allWereServedBy(
+                "wiki",
+                twins("wiki", 500, "a container is drained and stopped")
+                        .happens(() -> hosts.node(1)
+                                .sh(TraefikHosts.outrider() + " drain" + backend + " && sleep 5 && docker stop wiki"))
+                        .mended(() -> hosts.node(1)
+                                .sh("docker start wiki && " + TraefikHosts.outrider() + " undrain" + backend)));
+    }
+
+    @Test
+    @Order(8)
+    void aStopWithoutAWordCostsTwoRequestsAtEachOfTwoDoorsAtTheMost() throws Exception {
+        Outcome outcome = twins("blog", 150, "a container is stopped without a word")
+                .happens(() -> hosts.node(1).sh("docker stop blog"))
+                .lasts(Duration.ofSeconds(11))
+                .mended(() -> hosts.node(1).sh("docker start blog"));
+
+        assertThat(outcome.visits()).isNotEmpty().filteredOn(Request::failed).hasSizeLessThanOrEqualTo(4);
+    }
+
+    @Test
+    @Order(9)
+    void aPortWithALabelOfOutridersIsServedByEachHaproxy() {
+        hosts.node(2)
+                .sh(
+                        "docker run -d --restart always --hostname port -p 10.8.0.2:18080:80 -l outrider.tcp=8080:80 nginx:1.29");
+        for (DockerHost node : hosts.all()) {
+            await().atMost(TraefikHosts.PATIENCE)
+                    .until(() -> node.run("grep :8080 /etc/haproxy/tcp.cfg").exit() == 0);
+            node.sh("haproxy -D -W -S /run/master.sock -f /etc/haproxy/tcp.cfg");
         }
+
+        everyNodeAnswers("served by port\n200", "http://any.example.org:8080/");
+    }
+
+    @Test
+    @Order(10)
+    void whenAllOutridersDieEverythingIsServedOn() throws Exception {
+        allWereServedBy(
+                "news",
+                twins("news", 50, "all Outriders are killed")
+                        .happens(() -> hosts.all().forEach(node -> node.sh("kill -9 $(cat /run/outrider.pid)")))
+                        .meanwhile(ContainersWithLabels::allAnswerEverywhere)
+                        .mended(() -> hosts.all().forEach(hosts::startOutrider)));
+    }
+
+    @Test
+    @Order(11)
+    void aTraefikThatRestartsLosesNoName() {
+        hosts.node(2).sh("docker restart -t 1 traefik");
+
+        allAnswerEverywhere();
+        assertThat(hosts.node(1).api("/api/v1/discovered").path("routes").size())
+                .isGreaterThan(APPLICATIONS);
+    }
+
+    @Test
+    @Order(12)
+    void whenItsHostDiesItsTwinServesAndAfterTheBootAllAreBack() throws Exception {
+        DockerHost dying = hosts.node(3);
+        Outcome outcome = twins("mail", 50, "power fails at a host, and it boots")
+                .happens(dying::crash)
+                .settlesWhen(() -> hosts.node(2)
+                        .api("/api/v1/services/mail.example.org")
+                        .toString()
+                        .contains("\"down\""))
+                .lasts(Duration.ofSeconds(12))
+                .mended(() -> {
+                    hosts.stopVisitors();
+                    dying.boot();
+                    hosts.startOutrider(dying);
+                });
+
+        outcome.lostNothingButWhatWasHandedOn("mail.example.org");
+        allAnswerEverywhere();
     }
 }
