@@ -165,6 +165,11 @@
       <version>${snakeyaml-engine.version}</version>
     </dependency>
     <dependency>
+      <!-- For outrider import: Traefik's files may be TOML. -->
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-toml</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
       <version>${re2j.version}</version>

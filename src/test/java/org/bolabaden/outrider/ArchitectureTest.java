@@ -59,9 +59,10 @@ class ArchitectureTest {
                 imports("docker discovery http files redis secret tls names drain probe health registry observe"));
         map.put("dns", imports("http secret registry observe"));
         map.put("plan", imports("drain sentinel health registry observe"));
-        map.put("render", imports("files plan process registry observe"));
+        map.put("render", imports("files secret plan process registry observe"));
         map.put("haproxy", imports("files render plan drain sentinel health process registry observe"));
-        map.put("traefik", imports("files render registry observe"));
+        map.put("traefik", imports("files tls render registry observe"));
+        map.put("importing", imports("docker discovery traefik haproxy secret registry observe"));
         map.put("otlp", imports("secret health probe registry observe"));
         map.put(
                 "stages",
@@ -81,7 +82,7 @@ class ArchitectureTest {
         map.put(
                 "cli",
                 imports(
-                        "sidecar api docker http files secret tls notify discovery dns traefik haproxy render plan drain sentinel"
+                        "sidecar api importing docker http files secret tls notify discovery dns traefik haproxy render plan drain sentinel"
                                 + " health probe process registry observe"));
         return map;
     }

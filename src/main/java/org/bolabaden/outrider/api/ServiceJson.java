@@ -14,6 +14,7 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.HostClaim;
 import org.bolabaden.outrider.sentinel.PrimaryStatus;
 import org.bolabaden.outrider.stages.Stages;
 
@@ -149,11 +150,11 @@ public final class ServiceJson {
                 .toList();
     }
 
-    /** The service of that name or alias. */
+    /** The service of that name, or the one that answers for that host and path. */
     static Optional<Service> service(String name, Stages stages) {
-        return stages.plan().services().values().stream()
-                .filter(plan -> plan.service().isCalled(name))
-                .findFirst()
+        var plans = stages.plan().services();
+        return HostClaim.find(plans.values().stream().map(ServicePlan::service).toList(), name)
+                .map(found -> plans.get(found.name()))
                 .map(plan -> service(plan, stages.health().snapshot(), stages));
     }
 

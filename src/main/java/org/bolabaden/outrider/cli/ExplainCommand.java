@@ -17,6 +17,7 @@ import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.HostClaim;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Service;
 import picocli.CommandLine.Command;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** {@code outrider explain HOST}: who would serve it, and why. */
 @Command(name = "explain", description = "Says who serves a host name or service on this node, and why.")
 final class ExplainCommand extends JsonCommand {
-    @Parameters(arity = "1", paramLabel = "HOST", description = "A host name, an alias, or a tcp service")
+    @Parameters(arity = "1", paramLabel = "HOST", description = "A service, or a host name with or without a path")
     private String host = "";
 
     @Override
@@ -38,9 +39,7 @@ final class ExplainCommand extends JsonCommand {
             told = sidecar.get("/api/v1/services/" + SidecarClient.encode(host));
             isolation = sidecar.get("/api/v1/status", StatusJson.Status.class).isolation();
         } catch (SidecarClient.NotRunningException notRunning) {
-            Service found = configured.registry().services().values().stream()
-                    .filter(service -> service.isCalled(host))
-                    .findFirst()
+            Service found = HostClaim.find(configured.registry().services().values(), host)
                     .orElseThrow(
                             () -> new IOException("no service or alias '" + host + "' in the registry", notRunning));
             terminal().remark("no sidecar runs here, so each backend is checked once now:");

@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.docker.ComposeProject;
 import org.bolabaden.outrider.docker.Container;
-import org.bolabaden.outrider.docker.ContainerReader;
 import org.bolabaden.outrider.docker.DockerApi;
-import org.bolabaden.outrider.docker.Finding;
-import org.bolabaden.outrider.docker.RunningRouters;
-import org.bolabaden.outrider.docker.ServicesText;
+import org.bolabaden.outrider.importing.ContainerReader;
+import org.bolabaden.outrider.importing.Finding;
+import org.bolabaden.outrider.importing.ProxyFiles;
+import org.bolabaden.outrider.importing.RunningRouters;
+import org.bolabaden.outrider.importing.ServicesText;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Prints a services.yaml for the containers of Compose files, or for those that run; with one that is there, what"
+            "Prints a services.yaml for Compose files, Traefik's dynamic files, a haproxy.cfg, or the containers that run; with one that is there, what"
                     + " it lacks.",
             "Changes no file."
         })
@@ -39,7 +40,7 @@ final class ImportCommand extends BaseCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "FILE",
-            description = "Compose files; - is standard input. Default: what Docker runs")
+            description = "Files of Compose, Traefik or HAProxy; - is standard input. Default: what Docker runs")
     private List<Path> files = List.of();
 
     @Option(names = "--node", paramLabel = "NAME", description = "The node that they run on (default: this one)")
@@ -65,13 +66,15 @@ final class ImportCommand extends BaseCommand {
         NodeSettings settings = files().settings();
         RunningRouters routers =
                 traefik == null ? RunningRouters.NONE : RunningRouters.read(TraefikApi.at(traefik)::list);
-        List<Container> containers =
-                files.isEmpty() ? new DockerApi(docker).containers() : ComposeProject.read(sources(), System.getenv());
+        ProxyFiles proxies = ProxyFiles.read(sources());
+        List<Container> containers = files.isEmpty()
+                ? new DockerApi(docker).containers()
+                : ComposeProject.read(proxies.others(), System.getenv());
         ContainerReader reader =
                 new ContainerReader(node == null ? settings.node().value() : node);
         List<Finding> findings = Stream.concat(
                         containers.stream().map(routers::named).flatMap(container -> reader.read(container).stream()),
-                        routers.found().stream())
+                        Stream.concat(routers.found().stream(), proxies.found().stream()))
                 .toList();
         terminal().print(ServicesText.of(findings, existing(settings)));
         terminal().out().flush();

@@ -30,6 +30,7 @@ import org.bolabaden.outrider.registry.load.NodeAdvice;
 import org.bolabaden.outrider.registry.load.SecretPaths;
 import org.bolabaden.outrider.registry.running.RegistryHistory;
 import org.bolabaden.outrider.registry.yaml.ConfigurationError;
+import org.bolabaden.outrider.render.LoginFile;
 import org.bolabaden.outrider.render.MissingPrograms;
 import org.bolabaden.outrider.render.Preview;
 import org.bolabaden.outrider.render.Renderer;
@@ -103,6 +104,7 @@ final class LintCommand extends JsonCommand {
                         .toList());
         warn(ConfigurationWarnings.of(settings, registry));
         warn(NodeAdvice.of(settings, registry));
+        warn(LoginFile.faultsOf(registry.services().values(), settings));
         Optional<ActualState> haproxy = running(settings);
         warn(haproxy.map(actual -> CheckAdvice.of(actual, registry.services().values()))
                 .orElse(List.of()));

@@ -31,7 +31,7 @@ record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasResolver) 
         }
         if (!hasResolver && !edge.resolvers().isEmpty()) {
             lines.add("this node asks for no certificate for the names of other nodes:"
-                    + " set traefik.cert_resolver in watcher.yaml, as labels have it: "
+                    + " set traefik.https_entrypoint and cert_resolver in watcher.yaml, as labels have it: "
                     + edge.resolvers().getFirst());
         }
         if (nodes.known().isPresent() && !nodes.areAllIn(edge.trusted())) {

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.registry.AddressRange;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.PeerList;

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.registry.AddressRange;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.EntryPoints;
 import org.bolabaden.outrider.registry.HostName;

@@ -1,14 +1,22 @@
 package org.bolabaden.outrider.discovery;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import org.bolabaden.outrider.registry.HostPattern;
 
 /**
- * The host names that a router's rule is for, for who writes them down.
+ * The hosts and paths that a router's rule is for, for who writes them down.
  *
- * @param hosts full names, at least one
+ * @param hosts names and patterns, at least one; a star: all
+ * @param paths each with all below it; none: all
  */
-public record RuleHosts(List<String> hosts) {
+public record RuleHosts(List<String> hosts, List<String> paths) {
+    private static final String EVERY = "*";
+    private static final int MOST = 1_000;
+
+    private record Place(String host, String path) {}
+
     /** Those that a rule names, whatever else it asks for; none of one that cannot be read. */
     public static Set<String> named(String text) {
         try {
@@ -21,32 +29,75 @@ public record RuleHosts(List<String> hosts) {
     /**
      * Reads a rule, in the syntax of Traefik 2 or 3. Pure.
      *
-     * @throws IllegalArgumentException when it is not for all of some hosts; the message says why
+     * @throws IllegalArgumentException when it asks for more than hosts and paths; the message says why
      */
     public static RuleHosts of(String text) {
-        RouterRule written = RuleReader.read(text);
-        boolean old = written.matchers()
-                .anyMatch(matcher -> matcher.arguments().size() > 1
-                        || matcher.name().startsWith("headers")
-                        || matcher.name().equals("hostheader"));
-        RouterRule rule = old
-                ? OldRules.translate(written)
-                        .orElseThrow(() -> new IllegalArgumentException("it is in a syntax of Traefik 2 alone"))
-                : written;
-        RuleReach reach = new RuleReach(rule);
-        Set<String> hosts = reach.hosts();
-        if (hosts.isEmpty() || reach.takesOthers()) {
-            throw new IllegalArgumentException("it names no host that all its requests are for");
+        List<Place> places = places(RuleReader.read(text)).stream().distinct().toList();
+        List<String> hosts = places.stream().map(Place::host).distinct().toList();
+        List<String> paths = places.stream().map(Place::path).distinct().toList();
+        if (places.size() != hosts.size() * paths.size()) {
+            throw new IllegalArgumentException("its hosts have different paths, expected a service for each");
         }
-        for (String host : hosts) {
-            if (!OfferRules.isFull(host)) {
-                throw new IllegalArgumentException(host + " is no full host name");
-            }
-            if (!(RuleForHost.of(rule, host) instanceof RouterRule.Matcher)) {
+        return new RuleHosts(hosts, paths.contains("") ? List.of() : paths);
+    }
+
+    private static List<Place> places(RouterRule rule) {
+        return switch (rule) {
+            case RouterRule.Any any ->
+                any.parts().stream().flatMap(part -> places(part).stream()).toList();
+            case RouterRule.All all ->
+                all.parts().stream()
+                        .map(RuleHosts::places)
+                        .reduce(RuleHosts::both)
+                        .orElseThrow();
+            case RouterRule.Not not ->
+                throw new IllegalArgumentException("it leaves requests out, expected a service of their own for those");
+            case RouterRule.Matcher one
+            when one.arguments().isEmpty() -> throw new IllegalArgumentException("it names nothing");
+            case RouterRule.Matcher one ->
+                one.arguments().stream()
+                        .map(argument -> place(one.name(), argument))
+                        .toList();
+        };
+    }
+
+    private static List<Place> both(List<Place> some, List<Place> others) {
+        if ((long) some.size() * others.size() > MOST) {
+            throw new IllegalArgumentException("it has more than " + MOST + " hosts and paths");
+        }
+        return some.stream()
+                .flatMap(one -> others.stream()
+                        .map(other -> new Place(either(one.host, other.host, EVERY), either(one.path, other.path, ""))))
+                .toList();
+    }
+
+    private static String either(String one, String other, String all) {
+        if (!one.equals(all) && !other.equals(all)) {
+            throw new IllegalArgumentException("it asks for two hosts or paths at once");
+        }
+        return one.equals(all) ? other : one;
+    }
+
+    private static Place place(String matcher, String argument) {
+        return switch (matcher) {
+            case "host", "hostheader", "hostsni" -> new Place(host(argument), "");
+            case "hostregexp", "hostsniregexp" ->
+                new Place(
+                        host(argument.replaceAll("^\\^|\\$$", "")
+                                .replace("[.]", "\\.")
+                                .replaceAll(
+                                        "\\{\\w+(:[^{}]*)?}|\\(?((?<!\\\\)\\.|\\[[^\\]]{1,99}]|\\\\w)[+*]\\)?", EVERY)
+                                .replace("\\.", ".")),
+                        "");
+            case "pathprefix" -> new Place(EVERY, argument.replaceFirst("/$", ""));
+            default ->
                 throw new IllegalArgumentException(
-                        "it takes some requests for " + host + " alone, such as those for a path");
-            }
-        }
-        return new RuleHosts(List.copyOf(hosts));
+                        "it goes by " + matcher + ", and services.yaml by hosts and beginnings of paths");
+        };
+    }
+
+    private static String host(String text) {
+        return HostPattern.parse(text.toLowerCase(Locale.ROOT))
+                .orElseThrow(() -> new IllegalArgumentException("its host is no name, and no pattern that * can say"));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.DiscoveredRoute;
@@ -73,9 +74,12 @@ record SharedServices(List<SharedRoute> routes, Registry registry) {
                     .filter(service -> service.section() == Section.HTTP)
                     .forEach(service -> all.put(service.name(), service));
             StringBuilder text = new StringBuilder();
+            Map<String, List<SharedRoute>> byHost = routes.stream()
+                    .collect(Collectors.groupingBy(shared -> shared.route().host()));
             for (SharedRoute shared : routes) {
                 if (!files.services().containsKey(shared.name())) {
-                    Service service = service(shared, routes);
+                    Service service =
+                            service(shared, byHost.getOrDefault(shared.route().host(), List.of()));
                     all.put(service.name(), service);
                     text.append(service.name()).append(service.route()).append(shared.nodes());
                 }

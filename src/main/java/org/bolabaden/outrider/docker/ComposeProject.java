@@ -161,7 +161,7 @@ public final class ComposeProject {
     }
 
     /** What is said of a variable that nobody set. */
-    static String missing(String variable) {
+    public static String missing(String variable) {
         return variable + " is not set here: write it into .env beside the file, or " + REMEDY;
     }
 

@@ -37,13 +37,13 @@ public record Container(
      * @param address of the host; empty: all
      */
     public record Port(int inside, int published, String address, boolean udp) {
-        boolean isForThisHostAlone() {
+        public boolean isForThisHostAlone() {
             return address.startsWith("127.") || address.equals("::1") || address.equals("localhost");
         }
     }
 
     /** A label whatever the case of its name, as Traefik reads them. */
-    Optional<String> label(String name) {
+    public Optional<String> label(String name) {
         return labels.entrySet().stream()
                 .filter(label -> label.getKey().equalsIgnoreCase(name))
                 .map(Map.Entry::getValue)
@@ -51,7 +51,7 @@ public record Container(
     }
 
     /** The image's name without registry, path and version. */
-    String program() {
+    public String program() {
         return image.replaceFirst("@.*", "")
                 .replaceFirst(".*/", "")
                 .replaceFirst(":.*", "")

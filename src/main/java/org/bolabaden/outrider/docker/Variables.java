@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  *
  * @param known by name
  */
-record Variables(Map<String, String> known) {
+public record Variables(Map<String, String> known) {
     private static final Pattern VARIABLE = Pattern.compile(
             "\\$(?:(?<escaped>\\$)|\\{(?<braced>\\w+)(?:(?<sign>:?[-?+])(?<other>[^{}]*))?}|(?<bare>[A-Za-z_]\\w*))");
     private static final Pattern ASSIGNMENT =
@@ -86,7 +86,7 @@ record Variables(Map<String, String> known) {
     }
 
     /** The first one in a text that nobody filled in; empty: there is none. */
-    static Optional<String> missing(String text) {
+    public static Optional<String> missing(String text) {
         return VARIABLE.matcher(text)
                 .results()
                 .filter(found -> found.group("escaped") == null)

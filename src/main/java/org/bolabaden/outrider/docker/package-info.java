@@ -1,6 +1,6 @@
 /**
  * What containers say of themselves, in Compose files and to Docker: in come files, or what Docker's socket tells; out go containers
- * as values, and what a services.yaml would say of them. It asks Docker for a list and for events, and never for anything that
+ * as values. It asks Docker for a list and for events, and never for anything that
  * changes something or shows a container's environment.
  */
 @NullMarked

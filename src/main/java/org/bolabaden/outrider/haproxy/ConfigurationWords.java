@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Takes a line of haproxy.cfg apart as HAProxy does: blanks, quotes, backslashes and comments. Pure. */
-final class ConfigurationWords {
+public final class ConfigurationWords {
     private ConfigurationWords() {}
 
     /** The line's words, without their quotes; a variable stays as it is written. */
-    static List<String> of(String line) {
+    public static List<String> of(String line) {
         List<String> words = new ArrayList<>();
         StringBuilder word = new StringBuilder();
         boolean begun = false;

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.haproxy;
 
+import java.util.stream.Stream;
+
 /**
  * The backends that {@code builtin:haproxy-http} renders beside a service's own. No service can have their names, since
  * a service's name has no colon.
@@ -24,6 +26,7 @@ final class DerivedBackends {
 
     /** Whether it stands beside another backend, and so for no service of its own. */
     static boolean isOne(String backend) {
-        return backend.endsWith(EDGE) || backend.endsWith(EDGES) || backend.endsWith(LOCAL);
+        return backend.equals("outrider:nobody")
+                || Stream.of(EDGE, EDGES, LOCAL, ":rate", ":tls").anyMatch(backend::endsWith);
     }
 }

@@ -26,7 +26,7 @@ final class KeptSettings {
             "(?s)(?<=^|\\n)" + Pattern.quote(BEGIN) + "\\n(.*?)(?<=\\n)" + Pattern.quote(END) + "(?=\\n|$)");
     // What answers visitors is no setting: a file with that is held.
     private static final Set<String> SERVING = Set.of("frontend", "backend", "listen");
-    private static final Pattern OURS = Pattern.compile("(defaults|cache)\\s+[\"']?outrider[:-].*");
+    private static final Pattern OURS = Pattern.compile("(defaults|cache|userlist)\\s+[\"']?outrider[:-].*");
     private static final Pattern STATS_SOCKET = Pattern.compile("\\s*stats\\s+socket\\s+(\\S+)(.*)");
     private static final Pattern PREFIX = Pattern.compile("^(unix|ipv4|ipv6|tcp|tcp4|tcp6)@");
 

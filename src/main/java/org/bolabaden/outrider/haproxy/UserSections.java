@@ -12,14 +12,15 @@ import org.bolabaden.outrider.render.OutputCheck;
  * begins a section, indented or not. Without {@code global} and {@code defaults}, which every file has in its own way and
  * which serve nobody alone. Pure.
  */
-final class UserSections {
+public final class UserSections {
     // Of 2.6 to 3.4.
     private static final Set<String> WORDS =
             Set.of(("frontend backend listen peers resolvers userlist mailers cache program ring http-errors"
                             + " log-forward log-profile fcgi-app crt-store traces acme healthcheck")
                     .split(" "));
     // What the built-in templates render. A backend that no other frontend uses is missed by nobody.
-    private static final Pattern OURS = Pattern.compile("frontend (fe|outrider):.*|backend .*|cache outrider-.*");
+    private static final Pattern OURS =
+            Pattern.compile("frontend (fe|outrider):.*|backend .*|cache outrider-.*|userlist outrider:.*");
     private static final Pattern BLANKS = Pattern.compile("[ \\t]+");
 
     private UserSections() {}
@@ -43,7 +44,7 @@ final class UserSections {
         String word = "";
         for (String line : text.lines().toList()) {
             String first = BLANKS.split(line.strip(), 2)[0];
-            if (WORDS.contains(first) || first.equals("global") || first.equals("defaults")) {
+            if (begins(first)) {
                 add(sections, word, lines);
                 word = first;
                 lines = new ArrayList<>();
@@ -52,6 +53,11 @@ final class UserSections {
         }
         add(sections, word, lines);
         return sections;
+    }
+
+    /** Whether a line with that first word begins a section. */
+    public static boolean begins(String word) {
+        return WORDS.contains(word) || word.equals("global") || word.equals("defaults");
     }
 
     private static void add(List<Section> sections, String word, List<String> lines) {

@@ -58,6 +58,7 @@ public final class EventNames {
             "isolation_ended",
             "isolation_fault",
             "login_not_needed",
+            "login_unusable",
             "min_replicas_unset",
             "notification_failed",
             "notification_recovered",

@@ -105,7 +105,7 @@ final class CheckConnection extends TimedTask {
             // are none: a packet less, and a server whose port alone is asked for never sees the connection.
             stream.setOption(ExtendedSocketOptions.TCP_QUICKACK, false);
         }
-        if (plan.tls != null) {
+        if (plan.tls != null || plan.proxyProtocol != 0) {
             // Several small flights: Nagle's algorithm and a delayed acknowledgement cost 40 ms (FIELD-NOTES §8).
             stream.setOption(StandardSocketOptions.TCP_NODELAY, true);
         }
@@ -214,6 +214,9 @@ final class CheckConnection extends TimedTask {
 
     private void connected() throws IOException {
         connectNanos += lap();
+        if (plan.proxyProtocol != 0 && channel instanceof SocketChannel stream) {
+            ProxyHeader.send(plan.proxyProtocol, stream);
+        }
         Prober.Source source = conversations;
         TlsPeer tls = plan.tls;
         if (watch != null) {

@@ -15,7 +15,6 @@ import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.registry.CheckTls;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HostName;
-import org.bolabaden.outrider.registry.HttpVersion;
 import org.jspecify.annotations.Nullable;
 
 /** Everything about a backend's check that is the same every time, worked out once: the request's bytes above all. */
@@ -31,6 +30,8 @@ final class PreparedCheck {
     final Prober.@Nullable Source conversations;
     /** Whose certificate must be shown; null: no TLS. */
     final @Nullable TlsPeer tls;
+    /** The version of the PROXY protocol that each connection begins with; 0: none. */
+    final int proxyProtocol;
     /** Set when a command checks, and no connection of ours. */
     private final @Nullable ExternalCommand command;
     /** The checks that it consists of; empty: it is one. */
@@ -55,6 +56,7 @@ final class PreparedCheck {
         this.tls = tls;
         this.command = command;
         this.parts = parts;
+        this.proxyProtocol = address.equals(backend.address()) ? backend.wire().proxyProtocol() : 0;
     }
 
     static PreparedCheck of(Backend backend, ProbeSettings settings) {
@@ -86,15 +88,16 @@ final class PreparedCheck {
                                 .map(part -> of(backend.with(part), settings))
                                 .toList());
             case Check.Grpc grpc -> {
-                TlsPeer tls = tlsPeer(backend, backend.tls(), grpc.host(), true);
+                TlsPeer tls = tlsPeer(backend, isTls(backend), grpc.host(), true);
                 String host = hostHeader(backend, grpc.host(), settings);
                 yield new PreparedCheck(
                         backend, GrpcProber.Source.of(grpc, host, tls != null, settings.userAgent()), tls);
             }
             case Check.Http check -> {
                 String host = hostHeader(backend, check.request().host(), settings);
-                boolean http2 = check.version() == HttpVersion.HTTP_2;
-                TlsPeer tls = tlsPeer(backend, backend.tls(), check.request().host(), http2);
+                boolean http2 = check.speaksHttp2()
+                        || (backend.wire().http2() && !check.common().elsewhere());
+                TlsPeer tls = tlsPeer(backend, isTls(backend), check.request().host(), http2);
                 String scheme = tls == null ? "http" : "https";
                 Prober.Source http =
                         HttpProber.Source.of(check.request(), check.expect(), scheme, host, settings.userAgent());
@@ -132,6 +135,7 @@ final class PreparedCheck {
     boolean asksTheSame(PreparedCheck other) {
         return backend.check().equals(other.backend.check())
                 && address.equals(other.address)
+                && backend.wire().equals(other.backend.wire())
                 && Objects.equals(tls, other.tls)
                 && (conversations == null
                         || (other.conversations != null && conversations.saysTheSame(other.conversations)))
@@ -166,6 +170,12 @@ final class PreparedCheck {
         return common.elsewhere() ? what + " at " + common.of(backend.address()) : what;
     }
 
+    /** Another port than that of the traffic speaks TLS where a URL or the check says so. */
+    private static boolean isTls(Backend backend) {
+        return backend.tls()
+                && (backend.url().isPresent() || !backend.check().common().elsewhere());
+    }
+
     private static String hostHeader(Backend backend, Optional<String> own, ProbeSettings settings) {
         if (own.isPresent()) {
             return bracketed(own.get());
@@ -177,7 +187,7 @@ final class PreparedCheck {
             return bracketed(urlHost(backend, url)) + (port < 0 ? "" : ":" + port);
         }
         return settings.namesHost().test(backend.id().service())
-                ? backend.id().service().value()
+                ? backend.wire().host().orElse(backend.id().service().value())
                 : common.of(backend.id().endpoint()).toString();
     }
 
@@ -196,7 +206,8 @@ final class PreparedCheck {
                 name,
                 own.flatMap(CheckTls::ca).or(backend.upstreamTls()::ca),
                 own.flatMap(CheckTls::credentials),
-                http2);
+                http2,
+                backend.wire().verified() || own.flatMap(CheckTls::ca).isPresent());
     }
 
     private static String urlHost(Backend backend, URI url) {

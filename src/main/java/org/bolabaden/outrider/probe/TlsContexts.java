@@ -17,6 +17,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import org.bolabaden.outrider.registry.CheckTls;
 import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.tls.AnyCertificate;
 import org.bolabaden.outrider.tls.PemFiles;
 import org.bolabaden.outrider.tls.PemFiles.Stamp;
 
@@ -35,7 +36,7 @@ final class TlsContexts {
     private final Supplier<SSLContext> system;
     private final Map<Needed, Loaded> loaded = new ConcurrentHashMap<>();
 
-    private record Needed(Optional<Path> authorities, Optional<CheckTls.Credentials> credentials) {}
+    private record Needed(Optional<Path> authorities, Optional<CheckTls.Credentials> credentials, boolean verified) {}
 
     private record Loaded(List<Stamp> stamps, SSLContext context) {}
 
@@ -58,7 +59,9 @@ final class TlsContexts {
         SSLEngine engine = of(peer).createSSLEngine(name, port);
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        if (peer.verified()) {
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        }
         if (!HostName.isAddress(name)) {
             // From bytes, as the other constructor refuses the underscores that Docker's names have.
             byte[] ascii = name.getBytes(StandardCharsets.US_ASCII);
@@ -73,8 +76,8 @@ final class TlsContexts {
     }
 
     private SSLContext of(TlsPeer peer) {
-        Needed files = new Needed(peer.authorities(), peer.credentials());
-        if (files.authorities.isEmpty() && files.credentials.isEmpty()) {
+        Needed files = new Needed(peer.authorities(), peer.credentials(), peer.verified());
+        if (files.verified && files.authorities.isEmpty() && files.credentials.isEmpty()) {
             return system.get();
         }
         try {
@@ -96,7 +99,8 @@ final class TlsContexts {
     }
 
     private static SSLContext read(Needed files) {
-        TrustManager[] trust = files.authorities.map(PemFiles::authorities).orElse(null);
+        TrustManager[] trust =
+                files.verified ? files.authorities.map(PemFiles::authorities).orElse(null) : AnyCertificate.managers();
         KeyManager[] keys = files.credentials.map(PemFiles::credentials).orElse(null);
         try {
             SSLContext context = SSLContext.getInstance("TLS");

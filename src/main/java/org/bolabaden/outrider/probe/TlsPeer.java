@@ -11,5 +11,11 @@ import org.bolabaden.outrider.registry.CheckTls;
  * @param authorities the PEM file with those who may have signed it; empty: the system's
  * @param credentials what is shown of ourselves; empty: nothing
  * @param http2 whether HTTP/2 is to be spoken, which is agreed on in the handshake (ALPN)
+ * @param verified false: any certificate will do
  */
-record TlsPeer(String name, Optional<Path> authorities, Optional<CheckTls.Credentials> credentials, boolean http2) {}
+record TlsPeer(
+        String name,
+        Optional<Path> authorities,
+        Optional<CheckTls.Credentials> credentials,
+        boolean http2,
+        boolean verified) {}

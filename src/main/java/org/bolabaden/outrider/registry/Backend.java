@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param url set when it is reached through that node's own edge, {@code http} or {@code https}
  * @param upstreamTls how its certificate is verified, when it is reached by {@code https}
  * @param check how it is checked
+ * @param wire what is spoken to it
  */
 public record Backend(
         BackendId id,
@@ -23,22 +24,36 @@ public record Backend(
         Weight weight,
         Optional<URI> url,
         UpstreamTls upstreamTls,
-        Check check) {
+        Check check,
+        WireProtocol wire) {
+
+    /** One that is spoken to plainly, or as its URL says. */
+    public Backend(
+            BackendId id,
+            NodeName node,
+            Endpoint address,
+            boolean local,
+            Weight weight,
+            Optional<URI> url,
+            UpstreamTls upstreamTls,
+            Check check) {
+        this(id, node, address, local, weight, url, upstreamTls, check, WireProtocol.PLAIN);
+    }
 
     /** The same backend with another check. */
     public Backend with(Check other) {
-        return new Backend(id, node, address, local, weight, url, upstreamTls, other);
+        return new Backend(id, node, address, local, weight, url, upstreamTls, other, wire);
     }
 
     /** The same place, as a backend of another service. */
     public Backend of(ServiceName service, Check other) {
         return new Backend(
-                new BackendId(service, id.endpoint()), node, address, local, weight, url, upstreamTls, other);
+                new BackendId(service, id.endpoint()), node, address, local, weight, url, upstreamTls, other, wire);
     }
 
     /** Whether the connection is TLS from the first byte. */
     public boolean tls() {
-        return url.map(u -> "https".equals(u.getScheme())).orElse(false);
+        return url.map(u -> "https".equals(u.getScheme())).orElse(wire.tls());
     }
 
     @Override

@@ -23,6 +23,20 @@ public sealed interface Check {
         return Optional.empty();
     }
 
+    /** Whether it speaks HTTP/2 from the first byte. */
+    default boolean speaksHttp2() {
+        return this instanceof Grpc || (this instanceof Http http && http.version() == HttpVersion.HTTP_2);
+    }
+
+    /** The host that it is told to ask for. */
+    default Optional<String> askedHost() {
+        return switch (this) {
+            case Http http -> http.request().host();
+            case Grpc grpc -> grpc.host();
+            default -> Optional.empty();
+        };
+    }
+
     /** The word in the file, and the {@code type} label of the metrics. */
     default String type() {
         return switch (this) {

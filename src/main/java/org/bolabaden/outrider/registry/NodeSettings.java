@@ -155,6 +155,7 @@ public record NodeSettings(
      * @param program the HAProxy that judges files; empty: the one on the path, or in {@code /usr/sbin}
      * @param log where its access log goes: {@code stdout}, a UNIX socket or {@code host:port}; empty: nowhere
      * @param config what it is started with ({@code -f}): a file or a directory; empty: found where it can be
+     * @param proxies whose connections to the http services begin with a header of the PROXY protocol, as CIDR
      */
     public record Haproxy(
             Optional<String> socket,
@@ -165,7 +166,8 @@ public record NodeSettings(
             String tcpBind,
             Optional<Path> program,
             Optional<String> log,
-            Optional<Path> config) {
+            Optional<Path> config,
+            List<String> proxies) {
         public static final Haproxy NONE = new Haproxy(
                 Optional.empty(),
                 Optional.empty(),
@@ -175,7 +177,8 @@ public record NodeSettings(
                 "",
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     /**

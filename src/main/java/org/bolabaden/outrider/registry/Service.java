@@ -3,6 +3,7 @@ package org.bolabaden.outrider.registry;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * What users ask any node for.
@@ -21,6 +22,7 @@ import java.util.OptionalInt;
  * @param ownBinds those of the backends at whose port the HAProxy beside us would listen, and so connect to itself
  * @param middlewares what each request passes first in Traefik ({@code http} only); empty: nobody said
  * @param route how it is reached where containers' labels gave it to Traefik; empty: its backends are written down
+ * @param site what the edge does for it
  */
 public record Service(
         ServiceName name,
@@ -36,7 +38,8 @@ public record Service(
         Optional<ServiceName> readsOf,
         List<BackendId> ownBinds,
         Optional<List<String>> middlewares,
-        Optional<DiscoveredRoute> route) {
+        Optional<DiscoveredRoute> route,
+        Site site) {
     public Service {
         ownBinds = List.copyOf(ownBinds);
         aliases = List.copyOf(aliases);
@@ -44,6 +47,58 @@ public record Service(
         maintenance = List.copyOf(maintenance);
         backends = List.copyOf(backends);
         middlewares = middlewares.map(List::copyOf);
+    }
+
+    /** One whose traffic is passed on as it comes. */
+    public Service(
+            ServiceName name,
+            Section section,
+            List<String> aliases,
+            OptionalInt port,
+            Balance balance,
+            Optional<CachePolicy> cache,
+            Optional<PrimarySource> primary,
+            List<ServiceName> dependsOn,
+            List<MaintenanceWindow> maintenance,
+            List<Backend> backends,
+            Optional<ServiceName> readsOf,
+            List<BackendId> ownBinds,
+            Optional<List<String>> middlewares,
+            Optional<DiscoveredRoute> route) {
+        this(
+                name,
+                section,
+                aliases,
+                port,
+                balance,
+                cache,
+                primary,
+                dependsOn,
+                maintenance,
+                backends,
+                readsOf,
+                ownBinds,
+                middlewares,
+                route,
+                Site.PLAIN);
+    }
+
+    /** The names and patterns that it answers for; of a tcp service, by SNI. */
+    public List<HostPattern> hosts() {
+        List<String> own = section == Section.HTTP && site.reach().hosts().isEmpty()
+                ? List.of(name.value())
+                : site.reach().hosts();
+        return Stream.concat(
+                        Stream.concat(own.stream(), aliases.stream()),
+                        site.changes().formerHosts())
+                .map(HostPattern::new)
+                .distinct()
+                .toList();
+    }
+
+    /** What is spoken to its backends. */
+    public WireProtocol wire() {
+        return backends.isEmpty() ? WireProtocol.PLAIN : backends.getFirst().wire();
     }
 
     /** The same, with backends at whose port HAProxy would listen. */
@@ -62,7 +117,8 @@ public record Service(
                 readsOf,
                 own,
                 middlewares,
-                route);
+                route,
+                site);
     }
 
     /** The Redis Sentinels that tell its primary; empty: none do. */
@@ -71,9 +127,13 @@ public record Service(
                 .map(source -> ((PrimarySource.Sentinels) source).settings());
     }
 
-    /** Whether that is its name or one of its aliases; case does not matter. */
+    /** Whether that is its name or a host of which it has all paths; case does not matter. */
     public boolean isCalled(String text) {
-        return name.value().equalsIgnoreCase(text) || aliases.stream().anyMatch(text::equalsIgnoreCase);
+        return name.value().equalsIgnoreCase(text)
+                || (section == Section.HTTP
+                        && site.reach().paths().isEmpty()
+                        && Stream.concat(aliases.stream(), site.reach().hosts().stream())
+                                .anyMatch(text::equalsIgnoreCase));
     }
 
     /** Whether one of the backends runs on this node: then that one serves while healthy, and peers are the fallback. */

@@ -52,6 +52,26 @@ public record EdgeRouter(
         places = List.copyOf(places);
     }
 
+    /** The same way for other requests. */
+    EdgeRouter as(String otherName, String otherRule, String asked) {
+        return new EdgeRouter(
+                otherName,
+                otherRule,
+                priority,
+                lowest,
+                entryPoint,
+                tls,
+                asked,
+                ca,
+                allowed,
+                guard,
+                guarded,
+                http2,
+                balance,
+                sticky,
+                places);
+    }
+
     /** Another node's Traefik, and its share. */
     public record Place(String url, int weight) {}
 

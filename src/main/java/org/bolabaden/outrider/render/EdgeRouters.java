@@ -2,9 +2,14 @@ package org.bolabaden.outrider.render;
 
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -15,10 +20,68 @@ import org.bolabaden.outrider.registry.UpstreamTls;
 
 /** Makes the {@link EdgeRouter}s of a plan. Pure. */
 final class EdgeRouters {
+    private static final int FEW = 100;
+    private static final int NAMES_IN_A_ROUTER = 50;
+
     private EdgeRouters() {}
 
+    /**
+     * Those of all services that labels gave.
+     *
+     * <p>Traefik builds every router anew at each change: with three for each of a thousand names that takes it more than a second, with
+     * fifty names in a router a tenth. So where there are many, those that go the same way share their routers, and the connections that
+     * are made in the name of the first.
+     */
+    static List<EdgeRouter> of(Collection<ServicePlan> services, NodeSettings.Traefik settings) {
+        // A resolver would ask for one certificate with all names of a router.
+        boolean many = settings.certificateResolver().isEmpty()
+                && services.stream()
+                                .filter(plan -> plan.service().route().isPresent())
+                                .count()
+                        > FEW;
+        List<EdgeRouter> all = new ArrayList<>();
+        Map<EdgeRouter, List<EdgeRouter>> alike = new LinkedHashMap<>();
+        services.forEach(plan -> plan.service()
+                .route()
+                .ifPresent(route -> of(plan, route, settings)
+                        .forEach(router -> (many && isOrdinary(plan, route)
+                                        ? alike.computeIfAbsent(router.as("", "", ""), way -> new ArrayList<>())
+                                        : all)
+                                .add(router))));
+        alike.values()
+                .forEach(routers -> routers.stream()
+                        .gather(Gatherers.windowFixed(NAMES_IN_A_ROUTER))
+                        .map(EdgeRouters::joined)
+                        .forEach(all::add));
+        return all;
+    }
+
+    /** A whole host for everybody, whose owners' certificates have passed a check. A drain is proven by the name of its router. */
+    private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route) {
+        List<ServerPlan> others = others(plan);
+        return route.rule().equals("Host(`" + route.host() + "`)")
+                && route.allowed().isEmpty()
+                && route.guard().isEmpty()
+                && !route.sticky()
+                && !(plan.service().hasLocal() && isPassedOver(plan))
+                && (others.isEmpty() || others.stream().anyMatch(EdgeRouters::isUp))
+                && others.stream()
+                        .noneMatch(server -> server.caveats().contains(Caveat.AS_IF_UP)
+                                || server.caveats().contains(Caveat.NEVER_PASSED));
+    }
+
+    private static EdgeRouter joined(List<EdgeRouter> routers) {
+        EdgeRouter first = routers.getFirst();
+        return routers.size() == 1
+                ? first
+                : first.as(
+                        ":with:" + first.name(),
+                        routers.stream().map(EdgeRouter::rule).collect(Collectors.joining(" || ")),
+                        first.serverName());
+    }
+
     /** Those of one service that labels gave: one for HTTPS, one for plain HTTP, as its owners have it. */
-    static List<EdgeRouter> of(ServicePlan plan, DiscoveredRoute route, NodeSettings.Traefik settings) {
+    private static List<EdgeRouter> of(ServicePlan plan, DiscoveredRoute route, NodeSettings.Traefik settings) {
         List<EdgeRouter> all = new ArrayList<>();
         String name = plan.service().name().value();
         boolean known = route.here().isKnown();

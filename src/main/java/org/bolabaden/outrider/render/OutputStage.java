@@ -16,6 +16,7 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Stage;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,9 @@ public final class OutputStage implements Stage {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private volatile List<OutputStatus> statuses = List.of();
+
+    // Of its thread.
+    private List<String> loginFaults = List.of();
 
     // Guarded by the lock.
     private @Nullable Wanted wanted;
@@ -198,8 +202,21 @@ public final class OutputStage implements Stage {
         }
     }
 
+    private void tellOfLogins(Wanted now) {
+        List<String> faults = LoginFile.faultsOf(
+                now.plan().services().values().stream()
+                        .map(ServicePlan::service)
+                        .toList(),
+                now.settings());
+        faults.stream()
+                .filter(fault -> !loginFaults.contains(fault))
+                .forEach(fault -> events.emit(Event.warn("login_unusable").reason(fault)));
+        loginFaults = faults;
+    }
+
     private void render(Round round) {
         try {
+            tellOfLogins(round.wanted());
             statuses = outputs.apply(
                     round.wanted().settings().templates(),
                     TemplateModelBuilder.of(

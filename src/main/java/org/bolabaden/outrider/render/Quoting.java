@@ -41,4 +41,9 @@ public final class Quoting {
         });
         return quoted.append('"').toString();
     }
+
+    /** A host name or a path of services.yaml as an expression for itself, which Go and HAProxy read alike. */
+    static String regex(String text) {
+        return text.replace(".", "[.]").replace("+", "[+]");
+    }
 }

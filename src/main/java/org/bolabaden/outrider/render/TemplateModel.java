@@ -4,6 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,6 +79,11 @@ public record TemplateModel(
         return http.stream().filter(Service::hasOwnTls).toList();
     }
 
+    /** Of the sites of all services together. */
+    public AllSites sites() {
+        return new AllSites(http, tcp);
+    }
+
     /** A model with what was found on this machine and in the file before. */
     public static TemplateModel complete(TemplateModel model, Ipv6 ipv6, Kept kept) {
         Haproxy haproxy = model.haproxy;
@@ -91,7 +97,8 @@ public record TemplateModel(
                 haproxy.tcpBind,
                 haproxy.log,
                 ipv6,
-                kept);
+                kept,
+                haproxy.proxies);
         return new TemplateModel(
                 model.version,
                 model.registry,
@@ -150,6 +157,7 @@ public record TemplateModel(
      * @param log where the access log goes, as {@code log} takes it: {@code stdout format raw}, {@code /dev/log}
      * @param ipv6 where IPv6 is bound besides IPv4
      * @param kept what lives on of the user's own configuration
+     * @param proxies who comes to the http services with the PROXY protocol
      */
     public record Haproxy(
             boolean global,
@@ -161,7 +169,8 @@ public record TemplateModel(
             String tcpBind,
             String log,
             Ipv6 ipv6,
-            Kept kept) {
+            Kept kept,
+            List<String> proxies) {
         // Nobody's by IANA, and below those that Linux gives to clients.
         private static final int OWN_PORT = 21_879;
 
@@ -185,7 +194,16 @@ public record TemplateModel(
          * abstract socket (abns@), with which 2.6 crashes when it is replaced by {@code -sf}.
          */
         public String ownBind() {
-            int hash = Objects.hash(socket, masterSocket, httpBind, httpsBind);
+            return loopback(Objects.hash(socket, masterSocket, httpBind, httpsBind));
+        }
+
+        /** The same, where it ends the TLS of that service. */
+        public String tlsBind(String service) {
+            return loopback(
+                    HexFormat.fromHexDigits(FileContent.of(ownBind() + service).fingerprint(), 0, 8));
+        }
+
+        private static String loopback(int hash) {
             return "127.%d.%d.%d:%d".formatted(hash >>> 24, hash >>> 16 & 0xff, 1 + Math.floorMod(hash, 254), OWN_PORT);
         }
 
@@ -262,7 +280,7 @@ public record TemplateModel(
      *
      * @param name its name, and the name of its backend in HAProxy
      * @param aliases further host names
-     * @param hosts its name and its aliases in lower case ({@code http} only)
+     * @param hosts its host names in lower case, without patterns ({@code http} only)
      * @param port the port to bind ({@code tcp} only, else 0)
      * @param balance {@code roundrobin} or {@code leastconn}
      * @param cache what may be cached; null: nothing
@@ -279,6 +297,7 @@ public record TemplateModel(
      * @param second the other pool; null: there is none
      * @param notBound why HAProxy does not bind the port on this node ({@code tcp} only); empty: it does
      * @param routers how its routers stand in Traefik, beside those that others gave it
+     * @param site what the edge does for it
      */
     public record Service(
             String name,
@@ -296,7 +315,8 @@ public record TemplateModel(
             Pool first,
             @Nullable Pool second,
             String notBound,
-            Routers routers) {
+            Routers routers,
+            SiteModel site) {
         // A visitor waits that long before another server is tried in place of one that is silent.
         private static final long USUAL_CONNECT_MILLIS = 500;
         private static final long LONGEST_CONNECT_MILLIS = 3_000;
@@ -331,7 +351,11 @@ public record TemplateModel(
 
         /** Whether somebody answers who is not in the first pool, so that it is worth while to give up on that one early. */
         public boolean spare() {
-            return (second != null && second.up()) || !held().isEmpty();
+            return (second != null && second.up())
+                    || !held().isEmpty()
+                    || (first.name().equals(Pool.ALL)
+                            && first.up()
+                            && first.servers().size() > 1);
         }
 
         /** Whether there is more than one place to ask, one after the other. */
@@ -378,16 +402,32 @@ public record TemplateModel(
         public String tlsName() {
             return servers.stream()
                     .filter(Server::tls)
-                    .filter(server -> !(server.url() + ":").startsWith("https://" + server.serverName() + ":"))
+                    .filter(server -> server.url().isEmpty()
+                            ? !server.serverName().equals(server.host())
+                            : !(server.url() + ":").startsWith("https://" + server.serverName() + ":"))
                     .map(Server::serverName)
                     .findFirst()
                     .orElse("");
         }
 
-        /** Whether https servers are verified by other authorities than the system's, or by another name than their URL's. */
+        /** Whether https servers are verified by other authorities than the system's, or by another name than their URL's, or its site asks for a transport. */
         public boolean hasOwnTls() {
-            return servers.stream().anyMatch(Server::tls)
-                    && !(tls.ca().isEmpty() && tlsName().isEmpty());
+            return !site.traefik().transport().isEmpty()
+                    || (servers.stream().anyMatch(Server::tls)
+                            && !(tls.ca().isEmpty() && tlsName().isEmpty()));
+        }
+
+        /** Where Traefik asks that server; by its address, or by the name that the registry has. */
+        public String url(Server server, boolean byAddress) {
+            String url = server.url().isEmpty()
+                    ? (server.tls() ? "https://" : "http://") + (byAddress ? server.target() : server.endpoint())
+                    : server.url();
+            return site.http2() ? url.replaceFirst("^http:", "h2c:") : url;
+        }
+
+        /** What the cookie says of that server: the same as Traefik makes of its URL, so that it holds at nodes with either edge. */
+        public String cookieOf(Server server) {
+            return FileContent.of(url(server, false)).fingerprint().substring(0, 16);
         }
 
         /** The same, whose port is not bound, for that reason. */
@@ -397,8 +437,10 @@ public record TemplateModel(
 
         Service structure() {
             // Those behind an edge may need a backend of their own, for their Host header.
-            List<Server> fixed =
-                    new ArrayList<>(edges().stream().map(Server::structure).toList());
+            List<Server> fixed = new ArrayList<>(servers.stream()
+                    .filter(server -> !server.url().isEmpty() || server.tls() || site.hasFixedServers())
+                    .map(Server::structure)
+                    .toList());
             if (!fixed.isEmpty() && !direct().isEmpty()) {
                 // Which one does not matter, that there is one does: for the names of their backends.
                 fixed.add(Server.ANY);
@@ -424,7 +466,8 @@ public record TemplateModel(
                     one,
                     other,
                     why,
-                    Routers.alone(hosts));
+                    Routers.alone(hosts),
+                    site);
         }
     }
 
@@ -437,27 +480,38 @@ public record TemplateModel(
      * @param priority of its routers; 0: what Traefik makes of their rules
      * @param rule which requests are its own
      * @param middlewares what each request passes first
+     * @param own its routers one by one, if it has a site
      */
     public record Routers(
-            boolean open, boolean direct, boolean cached, int priority, String rule, List<String> middlewares) {
+            boolean open,
+            boolean direct,
+            boolean cached,
+            int priority,
+            String rule,
+            List<String> middlewares,
+            List<ServiceRouter> own) {
         public Routers {
             middlewares = List.copyOf(middlewares);
         }
 
-        private static Routers alone(List<String> hosts) {
-            return new Routers(true, true, true, 0, TraefikRouters.OfService.ALONE.rule(hosts), List.of());
+        static Routers alone(List<String> hosts) {
+            return new Routers(true, true, true, 0, TraefikRouters.OfService.ALONE.rule(hosts), List.of(), List.of());
         }
     }
 
     /**
      * Some of a service's servers.
      *
-     * @param name {@code local}, {@code peers} or {@code primary}
+     * @param name {@code local}, {@code peers}, {@code primary}, or {@code all} where visitors stay with their server
      * @param up whether one of them may serve
      * @param servers those that may serve; when none may, all that have a share by the registry; when none has, all of them,
      *     so that no pool is ever empty. But a primary's has the primary alone, and nobody while there is none
      */
     public record Pool(String name, boolean up, List<Server> servers) {
+        static final String ALL = "all";
+        // Traefik knows no server that is only for those who have its cookie.
+        private static final int LOCAL_FIRST = 100_000;
+
         public Pool {
             servers = List.copyOf(servers);
         }
@@ -479,7 +533,8 @@ public record TemplateModel(
 
         /** The share of one of them: by the plan, or by the registry while it may not serve. */
         public int share(Server server) {
-            return server.weight() > 0 ? server.weight() : server.fullWeight();
+            int share = server.weight() > 0 ? server.weight() : server.fullWeight();
+            return name.equals(ALL) && server.local() && server.up() ? share * LOCAL_FIRST : share;
         }
 
         /** The share of some of them together. */

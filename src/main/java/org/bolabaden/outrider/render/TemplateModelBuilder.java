@@ -1,14 +1,16 @@
 package org.bolabaden.outrider.render;
 
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.Version;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
@@ -18,15 +20,16 @@ import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HostName;
-import org.bolabaden.outrider.registry.HttpVersion;
+import org.bolabaden.outrider.registry.HostPattern;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
+import org.bolabaden.outrider.registry.Site;
 import org.bolabaden.outrider.registry.StatusRanges;
 import org.bolabaden.outrider.registry.TraefikVersion;
 
-/** Makes the templates' {@link TemplateModel} of a plan. Pure. */
+/** Makes the templates' {@link TemplateModel} of a plan. */
 public final class TemplateModelBuilder {
     private static final TraefikVersion STRATEGIES = new TraefikVersion(3, 4, 0);
     private static final TraefikVersion PASSIVE_CHECKS = new TraefikVersion(3, 6, 0);
@@ -37,12 +40,18 @@ public final class TemplateModelBuilder {
     private final TraefikRouters routers;
     private final Set<String> claimedHosts = new HashSet<>();
 
-    private TemplateModelBuilder(NodeSettings settings, TraefikRouters routers) {
+    private final TraefikRules rules;
+    private final Map<Path, LoginFile> logins;
+
+    private TemplateModelBuilder(
+            NodeSettings settings, TraefikRouters routers, TraefikRules rules, Map<Path, LoginFile> logins) {
+        this.rules = rules;
+        this.logins = logins;
         this.routers = routers;
         this.settings = settings;
     }
 
-    /** The model of each template. The first one for HAProxy has the {@code global} section. */
+    /** The model of each template, with the logins that their files have now. The first one for HAProxy has the {@code global} section. */
     public static Function<Template, TemplateModel> of(
             NodeSettings settings, String registryVersion, Plan plan, TraefikBeside traefik) {
         List<Service> services =
@@ -51,9 +60,14 @@ public final class TemplateModelBuilder {
         Optional<Template> first = settings.templates().stream()
                 .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
                 .findFirst();
-        TemplateModel with = of(Version.number(), registryVersion, settings, plan, true, routers);
-        TemplateModel without = of(Version.number(), registryVersion, settings, plan, false, routers);
-        return template -> first.equals(Optional.of(template)) ? with : without;
+        Map<List<Object>, TemplateModel> made = new ConcurrentHashMap<>();
+        return template -> {
+            boolean global = first.equals(Optional.of(template));
+            Map<Path, LoginFile> logins = LoginFile.readAll(services, Proxy.of(template));
+            return made.computeIfAbsent(
+                    List.of(global, logins),
+                    unmade -> of(Version.number(), registryVersion, settings, plan, global, routers, logins));
+        };
     }
 
     /**
@@ -80,18 +94,32 @@ public final class TemplateModelBuilder {
             Plan plan,
             boolean global,
             TraefikRouters routers) {
-        TemplateModelBuilder models = new TemplateModelBuilder(settings, routers);
+        return of(version, registryVersion, settings, plan, global, routers, Map.of());
+    }
+
+    private static TemplateModel of(
+            String version,
+            String registryVersion,
+            NodeSettings settings,
+            Plan plan,
+            boolean global,
+            TraefikRouters routers,
+            Map<Path, LoginFile> logins) {
+        TemplateModelBuilder models = new TemplateModelBuilder(
+                settings,
+                routers,
+                new TraefikRules(plan.services().values().stream()
+                        .map(ServicePlan::service)
+                        .toList()),
+                logins);
         plan.services().values().forEach(service -> models.claimedHosts.addAll(hosts(service.service())));
         List<TemplateModel.Service> http = new ArrayList<>();
         List<TemplateModel.Service> tcp = new ArrayList<>();
-        List<EdgeRouter> edges = new ArrayList<>();
+        List<EdgeRouter> edges = EdgeRouters.of(plan.services().values(), settings.traefik());
         for (ServicePlan service : plan.services().values()) {
-            service.service()
-                    .route()
-                    .ifPresentOrElse(
-                            route -> edges.addAll(EdgeRouters.of(service, route, settings.traefik())),
-                            () -> (service.service().section() == Section.HTTP ? http : tcp)
-                                    .add(models.service(service)));
+            if (service.service().route().isEmpty()) {
+                (service.service().section() == Section.HTTP ? http : tcp).add(models.service(service));
+            }
         }
         return new TemplateModel(
                 version,
@@ -116,7 +144,8 @@ public final class TemplateModelBuilder {
                 haproxy.tcpBind(),
                 haproxy.log().map(TemplateModelBuilder::logTarget).orElse(""),
                 TemplateModel.Ipv6.NONE,
-                TemplateModel.Kept.NOTHING);
+                TemplateModel.Kept.NOTHING,
+                haproxy.proxies());
     }
 
     /** A stream gets the bare lines: whoever collects it adds the time and the container by himself. */
@@ -156,9 +185,9 @@ public final class TemplateModelBuilder {
     private static List<String> hosts(Service service) {
         return service.section() == Section.TCP
                 ? List.of()
-                : Stream.concat(Stream.of(service.name().value()), service.aliases().stream())
-                        .map(host -> host.toLowerCase(Locale.ROOT))
-                        .distinct()
+                : service.hosts().stream()
+                        .filter(host -> !host.isWild())
+                        .map(HostPattern::text)
                         .toList();
     }
 
@@ -166,11 +195,16 @@ public final class TemplateModelBuilder {
         Service service = plan.service();
         boolean primary = service.primary().isPresent();
         boolean localFirst = service.hasLocal() && !primary;
-        String directHost = localFirst && service.section() == Section.HTTP ? directHost(service) : "";
+        String directHost = localFirst && service.section() == Section.HTTP && mayBeAskedDirectly(service)
+                ? directHost(service)
+                : "";
         List<TemplateModel.Server> servers = plan.servers().stream()
                 .map(server -> server(server, localFirst))
                 .toList();
-        List<TemplateModel.Pool> pools = primary ? List.of(primary(servers)) : pools(servers);
+        List<TemplateModel.Pool> pools = primary
+                ? List.of(primary(servers))
+                : service.site().sticky() ? List.of(pool(TemplateModel.Pool.ALL, servers)) : pools(servers);
+        SiteModel site = SiteModel.of(service, settings, logins);
         return new TemplateModel.Service(
                 service.name().value(),
                 service.aliases(),
@@ -194,7 +228,19 @@ public final class TemplateModelBuilder {
                 pools.getFirst(),
                 pools.size() < 2 ? null : pools.getLast(),
                 unbound(service),
-                routers(service, hosts(service), directHost));
+                routers(service, site, directHost),
+                site);
+    }
+
+    /** A second name would lead round the service that has some of its paths, and round what goes by the host: TLS options, and the rules of
+     * an authentication server. A sticky service has no local pool. */
+    private boolean mayBeAskedDirectly(Service service) {
+        Site site = service.site();
+        return site.reach().equals(Site.PLAIN.reach())
+                && !site.sticky()
+                && site.entrance().options().isEmpty()
+                && site.access().forward().isEmpty()
+                && !rules.sharesAHost(service);
     }
 
     /** Why HAProxy does not listen at its port here; empty: it does, or has none. */
@@ -208,11 +254,28 @@ public final class TemplateModelBuilder {
                 : "another program listens there on this node";
     }
 
-    private TemplateModel.Routers routers(Service service, List<String> hosts, String directHost) {
+    private TemplateModel.Routers routers(Service service, SiteModel site, String directHost) {
+        if (service.section() == Section.TCP) {
+            return TemplateModel.Routers.alone(List.of());
+        }
         TraefikRouters.OfService own = routers.of(service.name());
-        boolean guarded = service.middlewares().isEmpty() && routers.guarded().test(directHost);
+        boolean guarded = service.middlewares().isEmpty()
+                && !service.site().isGuarded()
+                && routers.guarded().test(directHost);
+        // Without TLS of ours its options would not hold.
+        boolean open = own.open()
+                && (service.site().entrance().options().isEmpty()
+                        || settings.traefik().httpsEntryPoint().isPresent());
         return new TemplateModel.Routers(
-                own.open(), own.direct() && !guarded, own.cached(), own.priority(), own.rule(hosts), own.middlewares());
+                open,
+                own.direct() && !guarded,
+                own.cached(),
+                own.priority(),
+                own.rule(rules.ofNames(service)),
+                own.middlewares(),
+                open && (!site.claims().isEmpty() || rules.sharesAHost(service))
+                        ? ServiceRouter.of(service, site, own, rules, settings.traefik())
+                        : List.of());
     }
 
     /** The pools that have servers, the one to ask first in front. */
@@ -275,7 +338,10 @@ public final class TemplateModelBuilder {
                 backend.tls()
                         ? backend.upstreamTls()
                                 .serverName()
-                                .orElse(backend.id().endpoint().host())
+                                .orElse((backend.url().isPresent()
+                                                ? backend.id().endpoint()
+                                                : backend.address())
+                                        .host())
                         : "",
                 plan.reason());
     }
@@ -308,13 +374,16 @@ public final class TemplateModelBuilder {
                     || http.request().followRedirects()
                     || !http.request().headers().isEmpty() -> connection;
             // And it speaks HTTP/1.1, which a server of HTTP/2 may not.
-            case Check.Http http when http.version() == HttpVersion.HTTP_2 -> connection;
+            case Check.Http http when http.speaksHttp2() || service.wire().http2() -> connection;
             case Check.Http http ->
                 new TemplateModel.Check(
                         "http",
                         http.request().method(),
                         http.request().path(),
-                        http.request().host().orElse(service.name().value()),
+                        http.request()
+                                .host()
+                                .or(service.wire()::host)
+                                .orElse(service.name().value()),
                         http.expect().status().toString(),
                         http.expect().body().orElse(""),
                         http.expect().status().equals(StatusRanges.ANY_ANSWER) && !has(plan, Caveat.UNUSUAL_ANSWER),

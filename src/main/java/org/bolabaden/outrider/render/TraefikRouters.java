@@ -57,7 +57,11 @@ public record TraefikRouters(
 
         /** The rule of the routers at these hosts. */
         public String rule(List<String> hosts) {
-            String all = hosts.stream().map(host -> "Host(`" + host + "`)").collect(Collectors.joining(" || "));
+            return rule(hosts.stream().map(host -> "Host(`" + host + "`)").collect(Collectors.joining(" || ")));
+        }
+
+        /** That rule, without what is not ours. */
+        public String rule(String all) {
             return except.isEmpty()
                     ? all
                     : "(" + all + ")"

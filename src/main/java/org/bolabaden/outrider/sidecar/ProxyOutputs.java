@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.bolabaden.outrider.haproxy.AuthScript;
 import org.bolabaden.outrider.haproxy.BindCheck;
 import org.bolabaden.outrider.haproxy.ConfigurationCheck;
 import org.bolabaden.outrider.haproxy.HaproxyCheck;
@@ -70,7 +71,10 @@ public final class ProxyOutputs {
                 Map.of(
                         Proxy.HAPROXY,
                         new HaproxyCheck(
-                                List.of(configurationCheck(settings, commands), new BindCheck(() -> worker(applier))),
+                                List.of(
+                                        new AuthScript(),
+                                        configurationCheck(settings, commands),
+                                        new BindCheck(() -> worker(applier))),
                                 new RenderingContext(() -> worker(applier), events)),
                         Proxy.TRAEFIK,
                         new DynamicConfigurationCheck(traefik::dialect, traefik::named)),
@@ -107,7 +111,7 @@ public final class ProxyOutputs {
         checks.put(
                 Proxy.HAPROXY,
                 new HaproxyCheck(
-                        haproxy.possible() ? List.of(haproxy) : List.of(),
+                        haproxy.possible() ? List.of(new AuthScript(), haproxy) : List.of(new AuthScript()),
                         new RenderingContext(OptionalLong::empty, event -> {})));
         EventSink quiet = event -> {};
         return endingWithUs(new Outputs(

@@ -7,18 +7,20 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.HostPattern;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.render.TraefikRouters;
 import org.bolabaden.outrider.render.TraefikRouters.OfService;
+import org.bolabaden.outrider.render.TraefikRules;
 import org.bolabaden.outrider.traefik.RouteRule.Reach;
 
 /**
@@ -40,12 +42,15 @@ final class RouterPlanner {
     private final NodeSettings.Traefik settings;
     private final ExistingTraefik around;
     private final LoginMiddlewares guards;
+    private final TraefikRules rules;
     private final Map<String, List<ForeignRouter>> byHost = new HashMap<>();
     private final List<ForeignRouter> wide = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
     private final Map<String, ForeignRouter> remembered = new LinkedHashMap<>();
 
-    private RouterPlanner(NodeSettings.Traefik settings, ExistingTraefik around, List<ForeignRouter> before) {
+    private RouterPlanner(
+            NodeSettings.Traefik settings, ExistingTraefik around, List<ForeignRouter> before, TraefikRules rules) {
+        this.rules = rules;
         this.settings = settings;
         this.around = around;
         this.guards = new LoginMiddlewares(around.middlewares());
@@ -88,7 +93,7 @@ final class RouterPlanner {
             NodeSettings.Traefik settings,
             ExistingTraefik around,
             List<ForeignRouter> before) {
-        RouterPlanner planner = new RouterPlanner(settings, around, before);
+        RouterPlanner planner = new RouterPlanner(settings, around, before, new TraefikRules(services));
         Map<ServiceName, OfService> routers = new HashMap<>();
         services.stream()
                 .filter(service ->
@@ -144,7 +149,9 @@ final class RouterPlanner {
                         service.middlewares().stream().flatMap(List::stream))
                 .distinct()
                 .toList();
-        boolean login = guards.among(qualified(middlewares));
+        boolean login = guards.among(qualified(middlewares))
+                || service.site().access().users().isPresent()
+                || service.site().access().forward().isPresent();
         boolean decided = login || service.middlewares().filter(List::isEmpty).isPresent();
         missing(service, middlewares);
         Optional<ForeignRouter> ownTls = taking.keySet().stream()
@@ -219,6 +226,10 @@ final class RouterPlanner {
         Optional<ForeignRouter> first = taking.stream()
                 .filter(ForeignRouter::present)
                 .filter(router -> router.priority() > LAST)
+                // Who names paths has them before a router for all of the host.
+                .filter(router -> service.site().reach().paths().isEmpty()
+                        || isGuard(router)
+                        || hosts.stream().noneMatch(host -> router.rule().reach(host) == Reach.ALL))
                 .min(Comparator.comparingInt(ForeignRouter::priority));
         first.ifPresent(router -> notes.add(new Note(
                 service.name().value(),
@@ -230,12 +241,26 @@ final class RouterPlanner {
                 guarding.isEmpty(),
                 harmless && first.isEmpty(),
                 0,
-                guarding.stream().map(ForeignRouter::text).toList(),
+                Stream.concat(guarding.stream().map(ForeignRouter::text), guardedWithin(service, hosts).stream())
+                        .toList(),
                 middlewares);
-        int length = usual.rule(List.copyOf(hosts)).length();
+        int length = usual.rule(rules.ofNames(service)).length();
         return first.filter(router -> router.priority() <= length)
                 .map(router -> usual.at(router.priority() - 1))
                 .orElse(usual);
+    }
+
+    /** The hosts that its patterns would take from a login whose container is stopped, as rules. */
+    private List<String> guardedWithin(Service service, Set<String> own) {
+        List<String> guarded = service.hosts().stream()
+                .filter(HostPattern::isWild)
+                .flatMap(pattern -> byHost.keySet().stream().filter(pattern::takes))
+                .filter(host -> !own.contains(host) && HostName.isValid(host) && isGuarded(host))
+                .distinct()
+                .sorted()
+                .toList();
+        guarded.forEach(host -> at(host).filter(this::isGuard).forEach(this::remember));
+        return guarded.stream().map(HostPattern::new).map(TraefikRules::like).toList();
     }
 
     private OfService held(Service service, ForeignRouter guard, boolean byTls) {
@@ -284,8 +309,8 @@ final class RouterPlanner {
     }
 
     private static Set<String> hosts(Service service) {
-        return Stream.concat(Stream.of(service.name().value()), service.aliases().stream())
-                .map(host -> host.toLowerCase(Locale.ROOT))
+        return service.hosts().stream()
+                .map(host -> HostPattern.sample(host.text()))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

@@ -15,11 +15,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.TraefikVersion;
+import org.bolabaden.outrider.tls.AnyCertificate;
 
 /**
  * Asks a running Traefik what it has.
@@ -117,7 +119,7 @@ public record TraefikApi(URI base, Optional<Key> key) {
         if (router.path("name").asText().startsWith(":")) {
             return true;
         }
-        boolean retries = middlewares.contains(":retry") || middlewares.contains(":retry@file");
+        boolean retries = middlewares.stream().anyMatch(name -> name.startsWith(":retry") || name.startsWith(":once"));
         boolean sendsOn = middlewares.stream().anyMatch(name -> name.startsWith(":hop"));
         return retries
                 || sendsOn
@@ -151,6 +153,16 @@ public record TraefikApi(URI base, Optional<Key> key) {
      */
     public JsonNode overview() throws IOException {
         return get("overview");
+    }
+
+    /** The priority that a router of ours has there now; empty: it does not have it, or does not say. */
+    public OptionalInt priority(String router) {
+        try {
+            return OptionalInt.of(
+                    get("http/routers/" + router + "@" + FILE).path("priority").asInt());
+        } catch (IOException unknown) {
+            return OptionalInt.empty();
+        }
     }
 
     /** Whether one of its resolvers proves names by TLS-ALPN-01, as far as it says: Traefik 3.3 and later do. */

@@ -11,6 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.importing.ContainerReader;
+import org.bolabaden.outrider.importing.RunningRouters;
+import org.bolabaden.outrider.importing.ServicesText;
 import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.registry.yaml.SourceFile;
@@ -87,10 +90,10 @@ class ImportTest {
                     labels:
                       - traefik.http.routers.s.rule=Host(`secret.example.org`)
                       - traefik.http.routers.s.middlewares=login
-                      - traefik.http.middlewares.login.basicauth.users=me:x
+                      - traefik.http.middlewares.login.digestauth.users=me:x
                   api:
                     ports: [8082:80]
-                    labels: ["traefik.http.routers.api.rule=Host(`shop.example.org`) && PathPrefix(`/api`)"]
+                    labels: ["traefik.http.routers.api.rule=Host(`shop.example.org`) && Method(`POST`)"]
                   other:
                     ports: [8083:80]
                     labels: ["traefik.http.routers.o.rule=Host(`o.${ELSEWHERE}`)"]
@@ -116,7 +119,7 @@ class ImportTest {
                         "- traefik (compose.yaml): visitors come in through it",
                         "- wiki (compose.yaml): its port 80 is not published",
                         "- secret (compose.yaml): other nodes would get round its middleware login",
-                        "- api (compose.yaml): of its rule: it takes some requests for shop.example.org alone",
+                        "- api (compose.yaml): of its rule: it goes by method",
                         "- other (compose.yaml): ${ELSEWHERE} is not set here",
                         "- admin (compose.yaml): its port 9000 is published for this host alone",
                         "- db (compose.yaml): it publishes no port and has no host name")

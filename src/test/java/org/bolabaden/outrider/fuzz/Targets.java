@@ -8,6 +8,7 @@ import org.bolabaden.outrider.distribution.HostileRepositories;
 import org.bolabaden.outrider.dns.update.HostileProviders;
 import org.bolabaden.outrider.drain.HostileDrains;
 import org.bolabaden.outrider.haproxy.HostileReplies;
+import org.bolabaden.outrider.importing.HostileImports;
 import org.bolabaden.outrider.notify.send.HostileReceivers;
 import org.bolabaden.outrider.otlp.HostileHeaders;
 import org.bolabaden.outrider.peers.HostilePeers;
@@ -37,6 +38,7 @@ final class Targets {
         all.addAll(HostileSentinels.targets(scratch));
         all.addAll(HostilePeers.targets(scratch));
         all.addAll(HostileStores.targets());
+        all.addAll(HostileImports.targets());
         all.addAll(HostileDrains.targets(scratch));
         all.addAll(HostileRequests.targets(scratch));
         all.addAll(HostileRepositories.targets());

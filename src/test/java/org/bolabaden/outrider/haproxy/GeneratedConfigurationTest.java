@@ -40,6 +40,7 @@ class GeneratedConfigurationTest {
                 """.formatted(
                         GeneratedRegistries.NODE, HaproxyFiles.certificate(directory)));
         NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
+        Files.copy(Path.of("src/main/resources/templates/outrider-auth.lua"), directory.resolve("outrider-auth.lua"));
         HaproxyVersion[] versions = HaproxyVersion.values();
         int accepted = 0;
         int primaries = 0;

@@ -13,6 +13,7 @@ import java.util.Set;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.render.PreviousOutput;
 import org.bolabaden.outrider.render.Renderer;
+import org.bolabaden.outrider.render.SiteModel;
 import org.bolabaden.outrider.render.TemplateModel;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +58,8 @@ class HeldPortsTest {
                 "127.0.0.1",
                 "",
                 new TemplateModel.Ipv6(false, Set.of()),
-                TemplateModel.Kept.NOTHING);
+                TemplateModel.Kept.NOTHING,
+                List.of());
         TemplateModel model = new TemplateModel(
                 "1",
                 "v",
@@ -89,7 +91,8 @@ class HeldPortsTest {
                 new TemplateModel.Pool("peers", true, List.of()),
                 null,
                 "",
-                new TemplateModel.Routers(true, true, true, 0, "", List.of()));
+                new TemplateModel.Routers(true, true, true, 0, "", List.of(), List.of()),
+                SiteModel.PLAIN);
     }
 
     private static int freePort() throws Exception {

@@ -44,7 +44,8 @@ class KeptSettingsTest {
             "",
             "",
             new TemplateModel.Ipv6(false, Set.of()),
-            TemplateModel.Kept.NOTHING);
+            TemplateModel.Kept.NOTHING,
+            List.of());
     private final TemplateModel.Haproxy second = new TemplateModel.Haproxy(
             false,
             "/run/haproxy/admin.sock",
@@ -55,7 +56,8 @@ class KeptSettingsTest {
             "",
             "",
             new TemplateModel.Ipv6(false, Set.of()),
-            TemplateModel.Kept.NOTHING);
+            TemplateModel.Kept.NOTHING,
+            List.of());
 
     @Test
     void settingsOfAReplacedFileStandBeforeOursAndItsDefaultsBehind() {

@@ -77,7 +77,8 @@ class RenderingContextTest {
                 "*",
                 "",
                 new TemplateModel.Ipv6(false, Set.of()),
-                TemplateModel.Kept.NOTHING);
+                TemplateModel.Kept.NOTHING,
+                List.of());
         TemplateModel model = new TemplateModel(
                 "1",
                 "v",

@@ -31,7 +31,8 @@ class RendererTest {
                     "*",
                     "",
                     new TemplateModel.Ipv6(false, Set.of()),
-                    TemplateModel.Kept.NOTHING),
+                    TemplateModel.Kept.NOTHING,
+                    List.of()),
             new TemplateModel.Traefik("", "", "", false, true, "", true, true, false),
             List.of(),
             List.of(),
@@ -105,7 +106,7 @@ class RendererTest {
                         + "ask for that first, with {#if …}",
                 "{hapoxy.socket}| there is no `hapoxy` in {hapoxy.socket}; did you mean `haproxy`?",
                 "{zzzzzz}| there is no `zzzzzz` in {zzzzzz}; there are: cacheTimes, edgeRouters, haproxy, http, httpFrontend, "
-                        + "node, ownTls, registry, s, services, severalEdges, tcp, traefik, version",
+                        + "node, ownTls, registry, s, services, severalEdges, sites, tcp, traefik, version",
                 "{#for x in s}{/for}| `s` is a service, which a loop cannot go through; expected a list"
             })
     void whatDoesNotExistIsToldInTheWordsOfTheAuthor(String mistake, String words) throws IOException {

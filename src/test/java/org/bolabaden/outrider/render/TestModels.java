@@ -23,7 +23,8 @@ final class TestModels {
                         "*",
                         "",
                         new TemplateModel.Ipv6(false, Set.of()),
-                        TemplateModel.Kept.NOTHING),
+                        TemplateModel.Kept.NOTHING,
+                        List.of()),
                 new TemplateModel.Traefik("", "", "", false, true, "", true, true, false),
                 List.of(),
                 List.of(services).stream().map(name -> service(name, weight)).toList(),
@@ -50,6 +51,7 @@ final class TestModels {
                 new TemplateModel.Pool("peers", true, List.of(server)),
                 null,
                 "",
-                new TemplateModel.Routers(true, true, true, 0, "", List.of()));
+                new TemplateModel.Routers(true, true, true, 0, "", List.of(), List.of()),
+                SiteModel.PLAIN);
     }
 }

@@ -67,7 +67,9 @@ public final class TraefikProcess implements AutoCloseable {
     public static Path program() {
         String cache = System.getenv("OUTRIDER_CACHE");
         Path root = cache != null ? Path.of(cache) : Path.of(System.getProperty("user.home"), ".cache", "outrider");
-        Path program = root.resolve("traefik").resolve(VERSION).resolve("traefik");
+        Path program = Optional.ofNullable(System.getProperty("outrider.traefik"))
+                .map(Path::of)
+                .orElse(root.resolve("traefik").resolve(VERSION).resolve("traefik"));
         boolean there = Files.isExecutable(program);
         if (!there && "true".equals(System.getenv("CI"))) {
             throw new IllegalStateException("Traefik " + VERSION + " is absent: run .ci/traefik");

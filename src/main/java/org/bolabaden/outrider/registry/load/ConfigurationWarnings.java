@@ -41,6 +41,7 @@ public final class ConfigurationWarnings {
         settings.dns().ifPresent(dns -> advice.look(dns, settings.node()));
         settings.peers().store().ifPresent(store -> advice.look(store, registry));
         advice.look(settings, registry.services().values());
+        SiteAdvice.tell(settings, registry.services().values(), advice::say);
         if (settings.discovery().isEmpty()) {
             registry.discovery().hosts().keySet().stream()
                     .sorted()
@@ -77,12 +78,12 @@ public final class ConfigurationWarnings {
                     .filter(service -> service.middlewares()
                             .filter(named -> !named.isEmpty())
                             .isPresent())
-                    .forEach(service -> say(
-                            service.section().key() + "." + service.name() + ".middlewares",
-                            "are Traefik's, and HAProxy serves " + service.name() + " without "
-                                    + service.middlewares().orElse(List.of())
-                                    + "; expected builtin:traefik-http alone, or a template of your own that asks for the"
-                                    + " login (http-request auth)"));
+                    .forEach(
+                            service -> say(
+                                    service.section().key() + "." + service.name() + ".middlewares",
+                                    "are Traefik's, and HAProxy serves " + service.name() + " without "
+                                            + service.middlewares().orElse(List.of())
+                                            + "; expected builtin:traefik-http alone, or keys that both edges know, such as basic_auth"));
         }
     }
 

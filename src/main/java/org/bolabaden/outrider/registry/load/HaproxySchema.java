@@ -72,7 +72,17 @@ final class HaproxySchema {
 
     static final Schema<Haproxy> FORM = MappingSchema.of(
             "a mapping such as {socket: /run/haproxy/admin.sock}",
-            List.of(SOCKET, MASTER_SOCKET, HTTP_BIND, HTTPS_BIND, CERTIFICATE, TCP_BIND, PROGRAM, LOG, CONFIG),
+            List.of(
+                    SOCKET,
+                    MASTER_SOCKET,
+                    HTTP_BIND,
+                    HTTPS_BIND,
+                    CERTIFICATE,
+                    TCP_BIND,
+                    PROGRAM,
+                    LOG,
+                    CONFIG,
+                    SiteSchema.ACCEPT_PROXY),
             fields -> new Haproxy(
                     fields.get(SOCKET),
                     fields.get(MASTER_SOCKET),
@@ -82,7 +92,8 @@ final class HaproxySchema {
                     fields.get(TCP_BIND).orElse(Haproxy.NONE.tcpBind()),
                     fields.get(PROGRAM),
                     fields.get(LOG),
-                    fields.get(CONFIG)));
+                    fields.get(CONFIG),
+                    fields.list(SiteSchema.ACCEPT_PROXY)));
 
     private HaproxySchema() {}
 

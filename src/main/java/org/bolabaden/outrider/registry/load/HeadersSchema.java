@@ -14,7 +14,7 @@ import org.bolabaden.outrider.registry.yaml.Yaml.Scalar;
 
 /** Describes mappings in a check's request and expectation whose keys the user chooses. */
 final class HeadersSchema {
-    private static final String NAME = "[A-Za-z0-9-]{1,64}";
+    static final String NAME = "[A-Za-z0-9-]{1,64}";
     private static final Set<String> OURS = Set.of("host", "connection", "content-length", "transfer-encoding");
     private static final ScalarSchema<String> SENT_NAME = Scalars.matching(
                     "the name of a header to send",
@@ -54,7 +54,7 @@ final class HeadersSchema {
     private HeadersSchema() {}
 
     /** The rows by their names; the last of a name counts. */
-    private static <V> Schema<Map<String, V>> byName(TableSchema<String, V> table) {
+    static <V> Schema<Map<String, V>> byName(TableSchema<String, V> table) {
         return table.then((rows, where) -> {
             Map<String, V> all = new LinkedHashMap<>();
             rows.value().forEach(row -> all.put(row.name().value(), row.value()));

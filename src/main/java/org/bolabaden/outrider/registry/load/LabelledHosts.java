@@ -46,6 +46,10 @@ final class LabelledHosts {
                     "'backends' is missing, expected a list of at least one backend, or 'discovery: {}' in this file if"
                             + " containers' labels say where it runs");
         }
+        if (service.keys().list(SiteSchema.HOSTS).stream()
+                .anyMatch(host -> host.place().equals(service.name().place()))) {
+            problems.add(service.name(), "a pattern needs backends, expected them, or the full name that labels give");
+        }
         all.put(
                 NodeLookup.lower(service.name().value().value()),
                 new ServedHost(

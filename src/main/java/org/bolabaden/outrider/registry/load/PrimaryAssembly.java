@@ -85,7 +85,8 @@ record PrimaryAssembly(NodeLookup nodes, Problems problems) {
                 Optional.of(parent.name()),
                 List.of(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                parent.site());
     }
 
     private static Check replicaCheck(RawService written, Service parent) {

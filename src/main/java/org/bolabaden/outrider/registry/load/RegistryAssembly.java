@@ -24,6 +24,7 @@ import org.bolabaden.outrider.registry.ServedHost;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.UpstreamTls;
+import org.bolabaden.outrider.registry.WireProtocol;
 import org.bolabaden.outrider.registry.load.BackendSchema.RawBackend;
 import org.bolabaden.outrider.registry.yaml.Located;
 import org.bolabaden.outrider.registry.yaml.Problems;
@@ -38,8 +39,7 @@ final class RegistryAssembly {
     private final List<RawService> services = new ArrayList<>();
     private final Map<NodeName, Node> nodes = new LinkedHashMap<>();
     private final UniqueNames nodeNames;
-    private final UniqueNames names;
-    private final UniqueNames ports;
+    private final SharedPlaces places;
     private Values defaults = Values.NONE;
     private List<String> discovered = List.of();
     private boolean discovers;
@@ -56,8 +56,7 @@ final class RegistryAssembly {
         this.settings = settings;
         this.problems = problems;
         this.nodeNames = new UniqueNames("duplicate node", problems);
-        this.names = new UniqueNames("duplicate name of a service", problems);
-        this.ports = new UniqueNames("duplicate port", problems);
+        this.places = new SharedPlaces(problems);
     }
 
     void add(RawRegistry file) {
@@ -80,11 +79,7 @@ final class RegistryAssembly {
     }
 
     Registry build(String version) {
-        // Names before aliases: a name belongs to its service, wherever an alias of another stands.
-        services.forEach(
-                service -> claimName(service.name(), service.name().value().value()));
-        services.forEach(service ->
-                service.keys().list(ServiceSchema.ALIASES).forEach(alias -> claimName(alias, alias.value())));
+        places.claim(services);
         DependencyCheck.check(services, problems);
         MachineAddresses machine = MachineAddresses.read();
         NodeLookup lookup = new NodeLookup(nodes.values(), directHosts(), settings.node(), machine::has);
@@ -95,7 +90,11 @@ final class RegistryAssembly {
                     .filter(service -> service.section() == section && !LabelledHosts.has(service))
                     .forEach(service -> build(service, lookup, built)
                             .map(made -> withOwnBinds(service, made, binds))
-                            .ifPresent(made -> built.putIfAbsent(made.name(), made)));
+                            .ifPresent(made -> {
+                                SiteSchema.verify(made, service.keys(), problems);
+                                places.agree(made, service.name());
+                                built.putIfAbsent(made.name(), made);
+                            }));
         }
         Check.Schedule schedule = RegistrySchema.inherited(defaults, Section.HTTP)
                 .common(settings.healthChecks().schedule(), lookup::addressOf)
@@ -142,12 +141,8 @@ final class RegistryAssembly {
                 .toList();
     }
 
-    private void claimName(Located<?> by, String name) {
-        names.claim(NodeLookup.lower(name), by);
-    }
-
     private Optional<Service> build(RawService service, NodeLookup lookup, Map<ServiceName, Service> earlier) {
-        service.port().ifPresent(port -> ports.claim(port.value(), port));
+
         return service.readsOf().isEmpty()
                 ? Optional.of(build(service, lookup))
                 : new PrimaryAssembly(lookup, problems)
@@ -159,7 +154,8 @@ final class RegistryAssembly {
     private Service build(RawService service, NodeLookup lookup) {
         Values keys = service.keys();
         Check check = check(service, lookup);
-        UpstreamTls tls = keys.get(ServiceSchema.TLS).orElse(UpstreamTls.DEFAULT);
+        WireProtocol wire = WireSchema.of(service, check);
+        UpstreamTls tls = WireSchema.tls(service, check, wire);
         UniqueNames endpoints = new UniqueNames("duplicate backend", problems);
         List<Backend> backends = new ArrayList<>();
         for (Located<RawBackend> written : keys.list(ServiceSchema.BACKENDS)) {
@@ -167,7 +163,8 @@ final class RegistryAssembly {
             if (endpoints.claim(
                     new Endpoint(NodeLookup.lower(at.host()), at.port()),
                     new Located<>(at, written.place(), written.path()))) {
-                backends.add(backend(new BackendId(service.name().value(), at), written.value(), tls, check, lookup));
+                backends.add(
+                        backend(new BackendId(service.name().value(), at), written.value(), tls, check, wire, lookup));
             }
         }
         return new Service(
@@ -184,7 +181,8 @@ final class RegistryAssembly {
                 Optional.empty(),
                 List.of(),
                 keys.get(ServiceSchema.MIDDLEWARES),
-                Optional.empty());
+                Optional.empty(),
+                SiteSchema.of(keys, lookup));
     }
 
     private Check check(RawService service, NodeLookup lookup) {
@@ -226,10 +224,11 @@ final class RegistryAssembly {
         return check.resolve(kind, service.name(), settings.healthChecks().schedule(), lookup::addressOf, problems);
     }
 
-    private static Backend backend(BackendId id, RawBackend written, UpstreamTls tls, Check check, NodeLookup lookup) {
+    private static Backend backend(
+            BackendId id, RawBackend written, UpstreamTls tls, Check check, WireProtocol wire, NodeLookup lookup) {
         String host = id.endpoint().host();
         NodeName node = written.url().isPresent() ? lookup.nodeOfUrl(host) : lookup.nodeOf(host);
         Endpoint address = new Endpoint(lookup.addressOf(host), id.endpoint().port());
-        return new Backend(id, node, address, lookup.isSelf(node), written.weight(), written.url(), tls, check);
+        return new Backend(id, node, address, lookup.isSelf(node), written.weight(), written.url(), tls, check, wire);
     }
 }

@@ -1,12 +1,18 @@
 package org.bolabaden.outrider.registry.load;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.registry.HostPattern;
 import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.ServiceName;
+import org.bolabaden.outrider.registry.yaml.ConfigurationError;
+import org.bolabaden.outrider.registry.yaml.DecodeContext;
 import org.bolabaden.outrider.registry.yaml.Fields;
+import org.bolabaden.outrider.registry.yaml.FileContext;
 import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.ListSchema;
 import org.bolabaden.outrider.registry.yaml.Located;
@@ -14,8 +20,10 @@ import org.bolabaden.outrider.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.registry.yaml.Problems;
 import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Schema;
+import org.bolabaden.outrider.registry.yaml.SourceFile;
 import org.bolabaden.outrider.registry.yaml.TableSchema;
 import org.bolabaden.outrider.registry.yaml.Values;
+import org.bolabaden.outrider.registry.yaml.YamlReader;
 
 /** Describes services.yaml, and the files that it includes. */
 public final class RegistrySchema {
@@ -60,18 +68,22 @@ public final class RegistrySchema {
             Key.optional("discovery", DiscoverySchema.OF_REGISTRY, "Of services that containers' labels bring.");
     private static final Key<List<TableSchema.Row<String, Values>>> HTTP = Key.optional(
             "http",
-            new TableSchema<>(ServiceSchema.HTTP_NAME, ServiceSchema.HTTP, "a mapping of host names to services"),
+            new TableSchema<>(SiteSchema.HOST, ServiceSchema.HTTP, "a mapping of host names to services"),
             "Services that visitors reach by host name.");
     private static final Key<List<TableSchema.Row<String, Values>>> TCP = Key.optional(
             "tcp",
             new TableSchema<>(ServiceSchema.TCP_NAME, ServiceSchema.TCP, "a mapping of names to services"),
             "Services that clients reach by port.");
 
+    private static final String NO_UDP =
+            "is out of scope, as HAProxy passes no UDP on, expected udp routers in a file of Traefik's own, or a DNS record for each node that has the service";
+
     /** services.yaml itself. */
     public static final MappingSchema<RawRegistry> ROOT = MappingSchema.checked(
-            "a registry that begins with version: 1",
-            List.of(VERSION, INCLUDE, ALLOW_SHRINK, NODES, DEFAULTS, DISCOVERY, HTTP, TCP),
-            RegistrySchema::build);
+                    "a registry that begins with version: 1",
+                    List.of(VERSION, INCLUDE, ALLOW_SHRINK, NODES, DEFAULTS, DISCOVERY, HTTP, TCP),
+                    RegistrySchema::build)
+            .refusing(Map.of("udp", NO_UDP));
 
     /** A file that it includes. */
     public static final MappingSchema<RawRegistry> INCLUDED = MappingSchema.checked(
@@ -79,9 +91,14 @@ public final class RegistrySchema {
                     List.of(VERSION_AGAIN, INCLUDE, NODES, HTTP, TCP),
                     RegistrySchema::build)
             .refusing(Map.of(
-                    "defaults", "is not allowed in an included file, expected it in the first file alone",
-                    "discovery", "is not allowed in an included file, expected it in the first file alone",
-                    "allow_shrink", "is not allowed in an included file, expected it in the first file alone"));
+                    "udp",
+                    NO_UDP,
+                    "defaults",
+                    "is not allowed in an included file, expected it in the first file alone",
+                    "discovery",
+                    "is not allowed in an included file, expected it in the first file alone",
+                    "allow_shrink",
+                    "is not allowed in an included file, expected it in the first file alone"));
 
     // Of the service of another one's replicas.
     private static final String ENDING = "-ro";
@@ -116,11 +133,16 @@ public final class RegistrySchema {
 
     private static RawService service(Section section, TableSchema.Row<String, Values> row) {
         Located<String> name = row.name();
+        // A pattern is no name for HAProxy, a metric or a URL.
+        Values keys = name.value().contains("*")
+                ? Values.of(SiteSchema.HOSTS, new Located<>(List.of(name), name.place(), name.path()))
+                        .under(row.value())
+                : row.value();
         return new RawService(
-                new Located<>(new ServiceName(name.value()), name.place(), name.path()),
+                new Located<>(new ServiceName(HostPattern.sample(name.value())), name.place(), name.path()),
                 section,
                 row.value().located(ServiceSchema.PORT),
-                row.value(),
+                keys,
                 Optional.empty());
     }
 
@@ -140,5 +162,16 @@ public final class RegistrySchema {
                 pool.value().located(PrimarySchema.PORT),
                 service.keys(),
                 Optional.of(new RawService.ReadsOf(primary, pool.value().get(PrimarySchema.MAX_LAG)))));
+    }
+
+    /** The first thing that is wrong with the keys of that text, each by itself; empty: nothing. */
+    public static Optional<String> mistake(String yaml) {
+        Problems problems = new Problems();
+        new YamlReader(problems, KnownKeys::has)
+                .read(SourceFile.of(Path.of(""), yaml.getBytes(StandardCharsets.UTF_8)))
+                .ifPresent(tree -> INCLUDED.decode(
+                        tree,
+                        new DecodeContext(problems, new FileContext(Path.of(""), KnownKeys::has, Optional.empty()))));
+        return problems.sorted().stream().findFirst().map(ConfigurationError::message);
     }
 }

@@ -49,6 +49,8 @@ final class Scalars {
 
     private static final Pattern ENDPOINT_TEXT = Pattern.compile("(?:\\[([^\\]]+)\\]|([^:\\[\\]]+)):([0-9]{1,5})");
 
+    private static final Pattern SIZE = Pattern.compile("([1-9][0-9]{0,5})(kB|MB|GB)");
+
     private Scalars() {}
 
     static ScalarSchema<Integer> wholeNumber(String noun, int least, int most) {
@@ -182,5 +184,31 @@ final class Scalars {
                     word.putArray("enum").add("off").add(false);
                 },
                 form.repeated());
+    }
+
+    /** Bytes within bounds, which are written as in the file. */
+    static ScalarSchema<Long> size(String least, String most) {
+        long smallest = bytes(least).orElseThrow();
+        long largest = bytes(most).orElseThrow();
+        return ScalarSchema.text(
+                        "a size in range",
+                        "a size from " + least + " to " + most + ", such as 500kB, 10MB or 1GB",
+                        text -> bytes(text).filter(bytes -> bytes >= smallest && bytes <= largest),
+                        schema -> schema.put("pattern", "^" + SIZE.pattern() + "$"))
+                .ofAmounts();
+    }
+
+    private static Optional<Long> bytes(String text) {
+        Matcher size = SIZE.matcher(text);
+        if (!size.matches()) {
+            return Optional.empty();
+        }
+        long unit =
+                switch (size.group(2)) {
+                    case "kB" -> 1_000L;
+                    case "MB" -> 1_000_000L;
+                    default -> 1_000_000_000L;
+                };
+        return Optional.of(Long.parseLong(size.group(1)) * unit);
     }
 }

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.registry.load;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -8,9 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.Balance;
 import org.bolabaden.outrider.registry.CachePolicy;
-import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.ServiceName;
-import org.bolabaden.outrider.registry.UpstreamTls;
 import org.bolabaden.outrider.registry.load.BackendSchema.RawBackend;
 import org.bolabaden.outrider.registry.yaml.DurationText;
 import org.bolabaden.outrider.registry.yaml.Fields;
@@ -24,15 +21,7 @@ import org.bolabaden.outrider.registry.yaml.Values;
 
 /** Describes what stands under a service's name, in either section. */
 final class ServiceSchema {
-    // A service name that is a host name too: checks and proxies use it as one.
-    static final ScalarSchema<String> HTTP_NAME = ScalarSchema.text(
-                    "the name of an http service",
-                    "a host name such as bolabaden.org",
-                    HostName::parse,
-                    schema -> schema.put(
-                            "pattern",
-                            "^[A-Za-z0-9\\u0080-\\uffff]([A-Za-z0-9._\\u0080-\\uffff-]{0,251}[A-Za-z0-9_\\u0080-\\uffff])?\\.?$"))
-            .onlyIf(name -> Character.isLetterOrDigit(name.charAt(0)) && name.indexOf(':') < 0);
+
     /** How many characters a tcp service's name may have. */
     static final int LONGEST_NAME = 253;
 
@@ -66,7 +55,7 @@ final class ServiceSchema {
             Key.optional("check", CheckSchema.FORM, "How the backends are checked. What is left out is inherited.");
     static final Key<List<Located<String>>> ALIASES = Key.optional(
             "aliases",
-            new ListSchema<>(HTTP_NAME.located(), 0, "a list of host names"),
+            new ListSchema<>(SiteSchema.HOST.located(), 0, "a list of host names"),
             "More host names of the service.");
     static final Key<CachePolicy> CACHE = Key.optional(
             "cache",
@@ -82,19 +71,7 @@ final class ServiceSchema {
             new ListSchema<>(TraefikSchema.MIDDLEWARE, 0, "a list of middlewares"),
             "Traefik middlewares that each request passes first, such as a login: [auth@file]. []: none is needed.");
     static final Key<Integer> PORT = Key.required("port", Scalars.PORT, "The port that HAProxy binds on every node.");
-    private static final Key<Path> CA = Key.optional(
-            "ca",
-            LimitedSchema.file(FilePaths.PLAIN_FORM),
-            "PEM file with the authorities to trust, instead of the system's.");
-    private static final Key<String> SERVER_NAME =
-            Key.optional("server_name", Scalars.HOST, "The name to ask for and to verify, instead of the URL's host.");
-    static final Key<UpstreamTls> TLS = Key.optional(
-            "tls",
-            MappingSchema.of(
-                    "a mapping with ca or server_name",
-                    List.of(CA, SERVER_NAME),
-                    fields -> new UpstreamTls(fields.get(CA), fields.get(SERVER_NAME))),
-            "How the certificates of https backends are verified. They always are.");
+
     static final Key<List<Located<ServiceName>>> DEPENDS_ON = Key.optional(
             "depends_on",
             new ListSchema<>(TCP_NAME.map(ServiceName::new).located(), 0, "a list of services"),
@@ -102,31 +79,52 @@ final class ServiceSchema {
 
     static final Schema<Values> HTTP = MappingSchema.<Values>checked(
                     "a mapping with backends",
-                    with(HTTP_BACKENDS, ALIASES, CACHE, MIDDLEWARES, NODES),
+                    with(SiteSchema.OF_HTTP, HTTP_BACKENDS, ALIASES, CACHE, MIDDLEWARES, NODES),
                     ServiceSchema::http)
-            .refusing(Map.of(
-                    "port", "belongs to tcp services, an http service is found by its host name",
-                    "sentinel", "belongs to tcp services",
-                    "primary", "belongs to tcp services",
-                    "read_pool", "belongs to tcp services"));
+            .refusing(
+                    Map.of(
+                            "port",
+                            "belongs to tcp services, an http service is found by its host name",
+                            "sentinel",
+                            "belongs to tcp services",
+                            "primary",
+                            "belongs to tcp services",
+                            "read_pool",
+                            "belongs to tcp services",
+                            "accept_proxy",
+                            "holds for all http services of a node, expected it under haproxy in watcher.yaml, or proxyProtocol at Traefik's entry point"));
 
     static final Schema<Values> TCP = MappingSchema.<Values>checked(
                     "a mapping with port and backends",
-                    with(BACKENDS, PORT, PrimarySchema.SENTINEL, PrimarySchema.PRIMARY, PrimarySchema.READ_POOL),
+                    with(
+                            SiteSchema.OF_TCP,
+                            BACKENDS,
+                            PORT,
+                            PrimarySchema.SENTINEL,
+                            PrimarySchema.PRIMARY,
+                            PrimarySchema.READ_POOL),
                     fields -> {
                         PrimarySchema.verify(fields);
                         return Optional.of(fields);
                     })
             .refusing(Map.of(
-                    "aliases", "belongs to http services, a tcp service is found by its port",
-                    "cache", "belongs to http services",
-                    "middlewares", "belongs to http services"));
+                    "aliases",
+                    "belongs to http services, a tcp service is found by its port",
+                    "cache",
+                    "belongs to http services",
+                    "hosts",
+                    "belongs to http services, expected sni",
+                    "middlewares",
+                    "belongs to http services"));
 
     private ServiceSchema() {}
 
-    private static List<Key<?>> with(Key<?> backends, Key<?>... own) {
-        return Stream.<Key<?>>concat(
-                        Stream.of(own), Stream.of(BALANCE, CHECK, TLS, DEPENDS_ON, MaintenanceSchema.KEY, backends))
+    private static List<Key<?>> with(List<Key<?>> site, Key<?> backends, Key<?>... own) {
+        return Stream.<List<Key<?>>>of(
+                        List.of(own),
+                        List.of(BALANCE, CHECK, WireSchema.TLS, DEPENDS_ON, MaintenanceSchema.KEY, backends),
+                        site)
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -134,7 +132,9 @@ final class ServiceSchema {
         if (fields.has(BACKENDS)) {
             fields.error(NODES, "the backends say where it runs, expected one of the two");
         } else {
-            List.of(ALIASES, CACHE, MIDDLEWARES, TLS, DEPENDS_ON)
+            Stream.concat(
+                            Stream.<Key<?>>of(ALIASES, CACHE, MIDDLEWARES, WireSchema.TLS, DEPENDS_ON),
+                            SiteSchema.OF_HTTP.stream())
                     .forEach(key -> fields.error(
                             key, "belongs to a service with backends, expected it in the containers' labels"));
         }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.registry.yaml.Yaml.Scalar;
 
 /** Describes {@code traefik:}. */
 final class TraefikSchema {
-    private static final ScalarSchema<String> NAME = Scalars.matching(
+    static final ScalarSchema<String> NAME = Scalars.matching(
             "a name in Traefik's static configuration", "letters, digits, '-' and '_'", "[A-Za-z0-9_-]{1,64}");
     private static final Key<String> HTTP = Key.optional(
             "http_entrypoint", NAME, "The entry point for HTTP. Default: routers listen on all default entry points.");

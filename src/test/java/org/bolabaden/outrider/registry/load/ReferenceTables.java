@@ -157,7 +157,9 @@ final class ReferenceTables {
 
     private String link(String name, JsonNode schema) {
         String heading = headings.computeIfAbsent(schema.path("properties"), first -> {
-            String known = Objects.requireNonNull(HEADINGS.get(name), () -> "HEADINGS lacks " + name);
+            String known = first.has("verify")
+                    ? "TLS to backends"
+                    : Objects.requireNonNull(HEADINGS.get(name), () -> "HEADINGS lacks " + name);
             tablesToCome.add(() -> table("### " + known, schema));
             return known;
         });

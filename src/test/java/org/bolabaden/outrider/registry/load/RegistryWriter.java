@@ -74,7 +74,11 @@ final class RegistryWriter {
     private final Set<String> taken = new LinkedHashSet<>();
     private final Set<Integer> ports = new LinkedHashSet<>();
 
+    private final Optional<SiteWriter> sites;
+
     RegistryWriter(long seed) {
+        // Each fifth registry says nothing of sites.
+        this.sites = Optional.of(new SiteWriter(seed)).filter(any -> seed % 5 != 0);
         // Spread, since the first numbers of neighbouring seeds are alike.
         this.random = new Random(seed * 0x9E3779B97F4A7C15L + 1);
     }
@@ -110,6 +114,7 @@ final class RegistryWriter {
     }
 
     private void service(String name, boolean http) {
+        int begin = yaml.length();
         line("  " + quoted(name) + ":");
         if (http) {
             List<String> aliases = new ArrayList<>();
@@ -138,6 +143,7 @@ final class RegistryWriter {
         if (!http && chance(3)) {
             primary(name, List.copyOf(endpoints));
         }
+        sites.ifPresent(writer -> writer.keys(http, yaml.substring(begin)).forEach(key -> line("    " + key)));
     }
 
     private void primary(String name, List<String> endpoints) {

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.docker;
+package org.bolabaden.outrider.importing;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,10 +10,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.RuleHosts;
+import org.bolabaden.outrider.docker.ComposeProject;
+import org.bolabaden.outrider.docker.Container;
 import org.bolabaden.outrider.docker.Container.Port;
-import org.bolabaden.outrider.docker.Finding.ByPort;
-import org.bolabaden.outrider.docker.Finding.LeftOut;
-import org.bolabaden.outrider.docker.Finding.Web;
+import org.bolabaden.outrider.docker.Variables;
+import org.bolabaden.outrider.importing.Finding.ByPort;
+import org.bolabaden.outrider.importing.Finding.LeftOut;
 import org.bolabaden.outrider.traefik.LoginMiddlewares;
 
 /**
@@ -99,30 +101,52 @@ public record ContainerReader(String node) {
             if (missing.isPresent()) {
                 throw new StaysOutException(ComposeProject.missing(missing.get()));
             }
-            List<String> hosts = hosts(rule);
-            List<String> fromFiles = new ArrayList<>();
-            List<String> lacking = new ArrayList<>();
-            for (String middleware : middlewares(container, router)) {
+            ServiceDraft draft = new ServiceDraft(from, "", reach(rule));
+            TraefikTable labels = TraefikTable.ofLabels(container.labels()).at("http");
+            for (String middleware :
+                    new MiddlewareKeys(labels.at("middlewares"), "docker", draft).say(middlewares(container, router))) {
                 if (middleware.matches("[A-Za-z0-9._-]+@file")) {
-                    fromFiles.add(middleware);
+                    draft.list("middlewares", List.of(middleware));
                 } else if (type(container, middleware)
                         .filter(type -> !LoginMiddlewares.guards(type))
                         .isPresent()) {
-                    lacking.add(middleware);
+                    draft.lacks(middleware + "; define it in a file of Traefik's, and name it under middlewares");
                 } else {
                     throw new StaysOutException("other nodes would get round its middleware " + middleware
                             + ", which its labels define: define it in a file of Traefik's" + DISCOVERY);
                 }
             }
-            return new Web(from, hosts, node + ":" + published(container, port), fromFiles, lacking);
+            TraefikFiles.https(labels.at("routers", router), draft);
+            balancer(labels, router, draft);
+            draft.backend(node + ":" + published(container, port));
+            return draft;
         } catch (StaysOutException reason) {
-            return new LeftOut(from, String.valueOf(reason.getMessage()));
+            return new LeftOut(
+                    from,
+                    String.valueOf(reason.getMessage()),
+                    middlewares(container, router).isEmpty() ? Set.of() : RuleHosts.named(rule));
         }
     }
 
-    private static List<String> hosts(String rule) throws StaysOutException {
+    private static void balancer(TraefikTable labels, String router, ServiceDraft draft) {
+        TraefikTable services = labels.at("services");
+        TraefikTable balancer = services.at(
+                services.keys().size() == 1
+                        ? services.keys().getFirst()
+                        : labels.at("routers", router, "service").text(),
+                "loadBalancer");
+        if (balancer.at("sticky").exists()) {
+            draft.keys.put("sticky", true);
+        }
+        if (balancer.at("server", "scheme").text().matches("https|h2c")) {
+            draft.keys.put("protocol", balancer.at("server", "scheme").text());
+        }
+        balancer.beyond("server sticky passHostHeader").forEach(draft::lacks);
+    }
+
+    private static RuleHosts reach(String rule) throws StaysOutException {
         try {
-            return RuleHosts.of(rule).hosts();
+            return RuleHosts.of(rule);
         } catch (IllegalArgumentException other) {
             throw new StaysOutException("of its rule: " + other.getMessage() + DISCOVERY);
         }

@@ -1,9 +1,8 @@
-package org.bolabaden.outrider.discovery;
+package org.bolabaden.outrider.registry;
 
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.registry.HostName;
 
 /**
  * Addresses that begin alike: {@code 10.8.0.0/24}, or one alone.
@@ -11,9 +10,9 @@ import org.bolabaden.outrider.registry.HostName;
  * @param first one of them
  * @param bits how many bits they have in common
  */
-record AddressRange(InetAddress first, int bits) {
+public record AddressRange(InetAddress first, int bits) {
     /** Reads the written form; empty: it is none. */
-    static Optional<AddressRange> parse(String text) {
+    public static Optional<AddressRange> parse(String text) {
         int slash = text.indexOf('/');
         String address = slash < 0 ? text : text.substring(0, slash);
         if (!HostName.isAddress(address)) {
@@ -30,7 +29,7 @@ record AddressRange(InetAddress first, int bits) {
     }
 
     /** Whether one of the written ranges has that address. */
-    static boolean areWith(InetAddress address, List<String> ranges) {
+    public static boolean areWith(InetAddress address, List<String> ranges) {
         return ranges.stream().flatMap(range -> parse(range).stream()).anyMatch(range -> range.has(address));
     }
 
@@ -48,5 +47,11 @@ record AddressRange(InetAddress first, int bits) {
             }
         }
         return true;
+    }
+
+    /** As both proxies read it. */
+    @Override
+    public String toString() {
+        return first.getHostAddress() + "/" + bits;
     }
 }

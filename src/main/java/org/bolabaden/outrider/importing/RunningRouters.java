@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.docker;
+package org.bolabaden.outrider.importing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.discovery.RuleHosts;
-import org.bolabaden.outrider.docker.Finding.LeftOut;
-import org.bolabaden.outrider.docker.Finding.Web;
+import org.bolabaden.outrider.docker.Container;
+import org.bolabaden.outrider.importing.Finding.LeftOut;
 import org.bolabaden.outrider.traefik.TraefikApi;
 
 /**
@@ -57,25 +57,35 @@ public record RunningRouters(Map<String, String> rules, List<Finding> found) {
         Set<String> servers = new LinkedHashSet<>();
         collect(qualified(router.path("service").asText()), services, servers, 0);
         try {
-            List<String> hosts = RuleHosts.of(router.path("rule").asText()).hosts();
+            ServiceDraft draft =
+                    new ServiceDraft(from, "", RuleHosts.of(router.path("rule").asText()));
             if (middlewares.stream().anyMatch(name -> !name.matches("[A-Za-z0-9._-]+@file"))) {
-                return List.of(new LeftOut(from, "it has middlewares that are not of a file"));
+                return List.of(new LeftOut(
+                        from, "it has middlewares that are not of a file", Set.copyOf(draft.reach.hosts())));
             }
             List<Finding> found = new ArrayList<>();
+            if (!middlewares.isEmpty()) {
+                draft.list("middlewares", middlewares);
+            }
+            TraefikFiles.https(new TraefikTable(router), draft);
             for (String url : servers) {
-                found.add(
-                        isReached(url)
-                                ? new Web(
-                                        from,
-                                        hosts,
-                                        url.replaceFirst("^http://([^/]*:[0-9]+)/*$", "$1"),
-                                        middlewares,
-                                        List.of())
-                                : new LeftOut(from, url + " is a name or address that other nodes do not reach"));
+                if (isReached(url)) {
+                    draft.backend(url.replaceFirst("^http://([^/]*:[0-9]+)/*$", "$1"));
+                } else {
+                    found.add(new LeftOut(from, url + " is a name or address that other nodes do not reach"));
+                }
+            }
+            if (!draft.backends.isEmpty()) {
+                found.add(draft);
             }
             return found.isEmpty() ? List.of(new LeftOut(from, "it leads to no server")) : found;
         } catch (IllegalArgumentException other) {
-            return List.of(new LeftOut(from, "of its rule: " + other.getMessage()));
+            return List.of(new LeftOut(
+                    from,
+                    "of its rule: " + other.getMessage(),
+                    middlewares.isEmpty()
+                            ? Set.of()
+                            : RuleHosts.named(router.path("rule").asText())));
         }
     }
 

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.traefik;
+package org.bolabaden.outrider.tls;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -8,14 +8,18 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** TLS with a server on this machine, whose certificate is for names that visitors ask for. */
-final class AnyCertificate implements X509TrustManager {
+/** TLS without a look at the certificate: with a server on this machine, or where services.yaml says {@code verify: false}. */
+public final class AnyCertificate implements X509TrustManager {
     private AnyCertificate() {}
 
-    static SSLSocketFactory sockets() throws IOException {
+    public static TrustManager[] managers() {
+        return new TrustManager[] {new AnyCertificate()};
+    }
+
+    public static SSLSocketFactory sockets() throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {new AnyCertificate()}, null);
+            context.init(null, managers(), null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException none) {
             throw new IOException("no TLS: " + none.getMessage(), none);

@@ -1,0 +1,46 @@
+package org.bolabaden.outrider.haproxy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.bolabaden.outrider.files.AtomicFile;
+import org.bolabaden.outrider.render.Candidate;
+import org.bolabaden.outrider.render.OutputCheck;
+
+/** HAProxy cannot ask another server about a request without a script: a file that loads ours has it beside itself before it is judged. */
+public final class AuthScript implements OutputCheck {
+    private static final String FILE = "outrider-auth.lua";
+
+    @Override
+    public List<String> problems(List<Candidate> candidates) {
+        for (Candidate candidate : candidates) {
+            try {
+                if (candidate.text().contains("\n  lua-load " + FILE)) {
+                    keep(candidate.file().resolveSibling(FILE));
+                }
+            } catch (IOException failed) {
+                return List.of(candidate.template().output().resolveSibling(FILE)
+                        + ": cannot be written, and forward_auth needs it: " + failed.getMessage());
+            }
+        }
+        return List.of();
+    }
+
+    private static void keep(Path file) throws IOException {
+        try (InputStream in = Objects.requireNonNull(AuthScript.class.getResourceAsStream("/templates/" + FILE))) {
+            byte[] script = in.readAllBytes();
+            if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), script)) {
+                return;
+            }
+            try (AtomicFile.Pending pending = AtomicFile.prepare(file, script)) {
+                Files.setPosixFilePermissions(pending.path(), PosixFilePermissions.fromString("rw-r--r--"));
+                pending.commit();
+            }
+        }
+    }
+}

@@ -1,0 +1,245 @@
+package org.bolabaden.outrider.importing;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.RuleHosts;
+import org.bolabaden.outrider.observe.PrintableText;
+import org.bolabaden.outrider.registry.HostClaim;
+import org.bolabaden.outrider.registry.HostPattern;
+import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.registry.Service;
+import org.bolabaden.outrider.registry.load.RegistrySchema;
+
+/** Writes a services.yaml of what was found, or what one that is there lacks. */
+public final class ServicesText {
+    private static final int LONGEST_COMMENT = 400;
+    /** Between a backend's port, at which HAProxy cannot listen beside it, and the one for clients. */
+    private static final int APART = 10_000;
+
+    private static final int HIGHEST_PORT = 65_535;
+    private static final Pattern PLAIN = Pattern.compile("(?!(?i:true|false|null)$)[A-Za-z/][A-Za-z0-9/._@-]*");
+
+    private final Registry existing;
+    private final Set<String> names = new HashSet<>();
+    private final Set<Integer> ports = new HashSet<>();
+    /** The service that has a host and a path, or a name at a port. */
+    private final Map<String, String> places = new HashMap<>();
+
+    private final Map<String, ServiceDraft> drafts = new TreeMap<>();
+    private final Map<String, Set<String>> origins = new HashMap<>();
+    private final List<Finding.LeftOut> leftOut = new ArrayList<>();
+
+    private ServicesText(Registry existing) {
+        this.existing = existing;
+        for (Service service : existing.services().values()) {
+            String name = service.name().value();
+            names.add(name.toLowerCase(Locale.ROOT));
+            service.port().ifPresent(ports::add);
+            String port = service.port().isPresent() ? ":" + service.port().getAsInt() : "";
+            HostClaim.of(service).forEach(claim -> places.put(claim.host().text() + port + claim.path(), name));
+            if (service.hosts().isEmpty()) {
+                places.put("*" + port, name);
+            }
+        }
+        existing.discovery().hosts().keySet().forEach(host -> places.put(host, host));
+    }
+
+    /**
+     * The text. Pure.
+     *
+     * @param existing what services.yaml has already; of that, nothing is repeated
+     */
+    public static String of(List<Finding> findings, Registry existing) {
+        ServicesText text = new ServicesText(existing);
+        findings.stream()
+                .filter(Finding.ByPort.class::isInstance)
+                .forEach(one -> text.ports.add(((Finding.ByPort) one).published()));
+        for (Finding finding : findings) {
+            switch (finding) {
+                case ServiceDraft draft -> text.add(draft);
+                case Finding.ByPort one -> text.add(one);
+                case Finding.LeftOut out -> text.leftOut.add(out);
+            }
+        }
+        text.leftOut.forEach(text::closeBeside);
+        return text.written();
+    }
+
+    private void add(Finding.ByPort found) {
+        ServiceDraft draft = new ServiceDraft(found.from(), found.name(), new RuleHosts(List.of("*"), List.of()));
+        draft.backend(found.backend());
+        if (names.contains(found.name().toLowerCase(Locale.ROOT))) {
+            Optional.ofNullable(drafts.get(found.name())).ifPresent(twin -> draft.keys.setAll(twin.keys));
+            join(found.name(), draft);
+        } else {
+            add(draft);
+        }
+    }
+
+    private void add(ServiceDraft draft) {
+        if (draft.isTcp()) {
+            draft.keys.put(
+                    "port", draft.keys.has("port") ? draft.keys.path("port").asInt() : freePort(draft));
+        }
+        String name = freeName(draft);
+        Optional<String> mistake = RegistrySchema.mistake((draft.isTcp() ? "tcp:\n" : "http:\n") + entry(name, draft));
+        String port = draft.isTcp() ? ":" + draft.keys.path("port") : "";
+        List<String> own = draft.reach.hosts().stream()
+                .flatMap(host -> draft.reach.paths().isEmpty()
+                        ? Stream.of(host + port)
+                        : draft.reach.paths().stream().map(host::concat))
+                .toList();
+        Optional<String> other =
+                own.stream().map(places::get).filter(Objects::nonNull).findFirst();
+        if (mistake.isPresent()) {
+            leave(draft, mistake.get());
+        } else if (other.isPresent()) {
+            join(other.get(), draft);
+        } else {
+            own.forEach(place -> places.put(place, name));
+            names.add(HostPattern.sample(name).toLowerCase(Locale.ROOT));
+            drafts.put(name, draft);
+            origins.put(name, new TreeSet<>(Set.of(draft.from())));
+        }
+    }
+
+    /** The same service has more backends; of one that is there already, a backend may be missing. */
+    private void join(String name, ServiceDraft draft) {
+        ServiceDraft first = drafts.get(name);
+        if (first == null) {
+            Set<String> there = existing.services().values().stream()
+                    .filter(service -> service.isCalled(name))
+                    .flatMap(service -> service.backends().stream())
+                    .flatMap(backend -> Stream.of(
+                            backend.id().endpoint().toString(),
+                            backend.node() + ":" + backend.id().endpoint().port()))
+                    .collect(Collectors.toSet());
+            String missing = draft.backends.stream()
+                    .filter(one -> !there.contains(one.asText()))
+                    .map(ServicesText::yaml)
+                    .collect(Collectors.joining(", "));
+            leftOut.add(new Finding.LeftOut(
+                    draft.from(),
+                    name + " is there already"
+                            + (missing.isEmpty()
+                                    ? ""
+                                    : "; add " + missing + " to its backends if it is the same application")));
+        } else if (first.reach.equals(draft.reach)
+                && first.keys.equals(draft.keys)
+                && first.notes.equals(draft.notes)) {
+            first.backends.addAll(draft.backends);
+            origins.computeIfAbsent(name, none -> new TreeSet<>()).add(draft.from());
+        } else {
+            leave(draft, name + " takes the same requests, with other settings");
+        }
+    }
+
+    private void leave(ServiceDraft draft, String reason) {
+        leftOut.add(new Finding.LeftOut(
+                draft.from(), reason, draft.isGuarded() ? Set.copyOf(draft.reach.hosts()) : Set.of()));
+    }
+
+    private void closeBeside(Finding.LeftOut out) {
+        out.guarded().stream()
+                .filter(host -> HostPattern.parse(host).isPresent())
+                .map(HostPattern::new)
+                .forEach(host -> drafts.values().stream()
+                        .filter(draft -> !draft.isTcp()
+                                && !draft.isGuarded()
+                                && draft.reach.hosts().stream()
+                                        .map(HostPattern::new)
+                                        .anyMatch(host::overlaps))
+                        .forEach(draft -> draft.close("whom " + out.from() + " keeps out")));
+    }
+
+    private String freeName(ServiceDraft draft) {
+        String host = draft.reach.hosts().getFirst();
+        String wanted = draft.isTcp()
+                ? draft.name
+                : draft.reach.paths().isEmpty()
+                        ? host
+                        : HostPattern.sample(host)
+                                + draft.reach.paths().getFirst().replaceAll("[^A-Za-z0-9]+", "_");
+        String name = wanted;
+        for (int number = 2; names.contains(HostPattern.sample(name).toLowerCase(Locale.ROOT)); number++) {
+            name = wanted + "-" + number;
+        }
+        return name;
+    }
+
+    private int freePort(ServiceDraft draft) {
+        int published = TextNode.valueOf(
+                        draft.backends.iterator().next().asText().replaceFirst(".*:", ""))
+                .asInt();
+        int port = published + APART <= HIGHEST_PORT ? published + APART : published - APART;
+        while (!ports.add(port)) {
+            port++;
+        }
+        return port;
+    }
+
+    private String written() {
+        StringBuilder text = new StringBuilder(
+                existing.services().isEmpty()
+                        ? "version: 1\n"
+                        : "# To be added to services.yaml, or saved as a file that it includes\n");
+        for (String section : List.of("http", "tcp")) {
+            String entries = drafts.entrySet().stream()
+                    .filter(one -> one.getValue().isTcp() == section.equals("tcp"))
+                    .map(one -> entry(one.getKey(), one.getValue()))
+                    .collect(Collectors.joining());
+            text.append(entries.isEmpty() ? "" : section + ":\n" + entries);
+        }
+        text.append(leftOut.isEmpty() ? "" : "\n# Left out:\n");
+        leftOut.forEach(out -> text.append(comment("- " + out.from() + ": " + out.reason())));
+        return text.toString();
+    }
+
+    private String entry(String name, ServiceDraft draft) {
+        StringBuilder text = new StringBuilder(
+                "  " + scalar(name) + ":     " + comment(String.join(", ", origins.getOrDefault(name, Set.of()))));
+        draft.notes.forEach(note -> text.append("    ").append(comment(note)));
+        draft.under(name)
+                .forEachEntry((key, value) -> text.append("    ")
+                        .append(key)
+                        .append(": ")
+                        .append(yaml(value))
+                        .append('\n'));
+        return text.toString();
+    }
+
+    private static String yaml(JsonNode value) {
+        if (value.isObject()) {
+            return value.propertyStream()
+                    .map(entry -> scalar(entry.getKey()) + ": " + yaml(entry.getValue()))
+                    .collect(Collectors.joining(", ", "{", "}"));
+        }
+        if (value.isArray()) {
+            return value.valueStream().map(ServicesText::yaml).collect(Collectors.joining(", ", "[", "]"));
+        }
+        return value.isTextual() ? scalar(value.asText()) : value.toString();
+    }
+
+    private static String scalar(String text) {
+        return PLAIN.matcher(text).matches() ? text : TextNode.valueOf(text).toString();
+    }
+
+    /** On one line, whatever a container calls itself. */
+    private static String comment(String text) {
+        return "# " + PrintableText.line(text, LONGEST_COMMENT) + "\n";
+    }
+}

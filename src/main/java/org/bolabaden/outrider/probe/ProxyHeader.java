@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.probe;
+
+import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+
+/** What a check says first to a backend that expects the PROXY protocol: the same as HAProxy's own checks. */
+final class ProxyHeader {
+    // The signature, and the command LOCAL without addresses.
+    private static final String BINARY = "\r\n\r\n\0\r\nQUIT\n \0\0\0";
+
+    private ProxyHeader() {}
+
+    /** Over a connection that is new, and so has room for it. */
+    static void send(int version, SocketChannel stream) throws IOException {
+        ByteBuffer header = StandardCharsets.US_ASCII.encode(
+                version == 2
+                        ? BINARY
+                        : line((InetSocketAddress) stream.getLocalAddress(), (InetSocketAddress)
+                                stream.getRemoteAddress()));
+        stream.write(header);
+        if (header.hasRemaining()) {
+            throw new IOException("the header of the PROXY protocol was not taken");
+        }
+    }
+
+    // With addresses: not every server takes UNKNOWN.
+    private static String line(InetSocketAddress from, InetSocketAddress to) {
+        return "PROXY " + (to.getAddress() instanceof Inet6Address ? "TCP6 " : "TCP4 ") + plain(from) + " " + plain(to)
+                + " " + from.getPort() + " " + to.getPort() + "\r\n";
+    }
+
+    private static String plain(InetSocketAddress address) {
+        return address.getAddress().getHostAddress().replaceFirst("%.*", "");
+    }
+}

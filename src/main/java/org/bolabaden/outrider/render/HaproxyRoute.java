@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.render;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.HostPattern;
+
+/** Requests or connections that a frontend of HAProxy sends to a service. */
+@RegisterForReflection
+public record HaproxyRoute(TemplateModel.Service service, SiteModel.Claim claim) {
+    /** Those of these services in the order in which they are tried, as {@link HostClaim} has it. */
+    static Stream<HaproxyRoute> of(List<TemplateModel.Service> services) {
+        return services.stream()
+                .flatMap(service -> service.site().claims().stream().map(claim -> new HaproxyRoute(service, claim)))
+                .sorted(Comparator.comparing((HaproxyRoute route) -> route.claim.pattern(), HostPattern.CLOSEST_FIRST)
+                        .thenComparing(route -> -route.claim.path().length()));
+    }
+
+    /** Of a request over HTTP. */
+    public String condition() {
+        return "{ var(txn.host) " + claim.match() + " }"
+                + (claim.path().isEmpty() ? "" : " { var(txn.path) -m beg " + claim.path() + "/ }");
+    }
+
+    /** Of a request for its path in other letters, which many a backend reads as the same; empty: nobody is kept out there. */
+    public String disguised() {
+        return claim.guarded() && !claim.path().isEmpty()
+                ? "{ var(txn.host) " + claim.match() + " } { var(txn.path) -i -m beg " + claim.path()
+                        + "/ } !{ var(txn.path) -m beg " + claim.path() + "/ }"
+                : "";
+    }
+}

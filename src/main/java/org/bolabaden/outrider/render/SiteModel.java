@@ -1,0 +1,140 @@
+package org.bolabaden.outrider.render;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.registry.HostClaim;
+import org.bolabaden.outrider.registry.HostPattern;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.Service;
+import org.bolabaden.outrider.registry.Site;
+import org.bolabaden.outrider.registry.WireProtocol;
+
+/**
+ * What a template sees of a service's {@link Site}: whole lines, quoted already, so that a template of the user's has all of it by a loop.
+ *
+ * @param claims its hosts and paths, unless the service says nothing of all this
+ * @param cookie that keeps a visitor with one server; empty: there is none
+ * @param plain whether plain HTTP is served, and not sent to HTTPS
+ * @param http2 whether its servers speak HTTP/2
+ * @param verified whether their certificates are looked at
+ * @param haproxy the rest, for HAProxy
+ * @param traefik the rest, for Traefik
+ */
+@RegisterForReflection(ignoreNested = false)
+public record SiteModel(
+        List<Claim> claims,
+        String cookie,
+        boolean plain,
+        boolean http2,
+        boolean verified,
+        ForHaproxy haproxy,
+        ForTraefik traefik) {
+    /** Of a service that says nothing of it. */
+    public static final SiteModel PLAIN = new SiteModel(
+            List.of(),
+            "",
+            false,
+            false,
+            true,
+            new ForHaproxy(List.of(), List.of(), "", "", List.of(), 0),
+            new ForTraefik(List.of(), "", List.of()));
+
+    /** What is worth compressing. An event stream would be held back by it. */
+    static final List<String> TEXTS = List.of(
+            "text/html",
+            "text/plain",
+            "text/css",
+            "text/csv",
+            "text/xml",
+            "text/javascript",
+            "application/javascript",
+            "application/json",
+            "application/xml",
+            "application/rss+xml",
+            "application/atom+xml",
+            "application/manifest+json",
+            "application/wasm",
+            "image/svg+xml");
+
+    /**
+     * A host and a path.
+     *
+     * @param host a name, or a pattern with a star
+     * @param path with all below it; empty: all
+     * @param guarded whether somebody may be kept out there
+     */
+    public record Claim(String host, String path, boolean guarded) {
+        HostPattern pattern() {
+            return new HostPattern(host);
+        }
+
+        public boolean wild() {
+            return pattern().isWild();
+        }
+
+        /** How an ACL of HAProxy's compares a name in lower case with it. */
+        public String match() {
+            return wild() ? "-m reg " + Quoting.haproxy(pattern().regex()) : "-m str " + host;
+        }
+    }
+
+    /**
+     * For HAProxy.
+     *
+     * @param rules lines of each backend that visitors are sent to
+     * @param sections that these refer to
+     * @param options of each server, each behind a space
+     * @param certificate with which a tcp service's TLS is ended; empty: it is not
+     * @param proxies who comes to its port with the PROXY protocol
+     * @param timeoutMillis for which a backend may be silent; 0: as usual
+     */
+    public record ForHaproxy(
+            List<String> rules,
+            List<String> sections,
+            String options,
+            String certificate,
+            List<String> proxies,
+            long timeoutMillis) {}
+
+    /**
+     * For Traefik.
+     *
+     * @param middlewares to be defined
+     * @param tls the keys of its routers' {@code tls}; empty: as for all
+     * @param transport lines of a serversTransport of its own; none: it needs none
+     */
+    public record ForTraefik(List<Middleware> middlewares, String tls, List<String> transport) {}
+
+    /** A middleware of Traefik's, with its definition as one line of YAML. */
+    public record Middleware(String name, String definition) {}
+
+    static SiteModel of(Service service, NodeSettings settings, Map<Path, LoginFile> logins) {
+        Site site = service.site();
+        if (site.equals(Site.PLAIN)
+                && service.wire().equals(WireProtocol.PLAIN)
+                && service.aliases().stream().noneMatch(alias -> alias.contains("*"))) {
+            return PLAIN;
+        }
+        LoginFile users = site.access().users().map(logins::get).orElse(LoginFile.NOBODY);
+        String cookie = site.sticky()
+                ? "outrider_" + Integer.toHexString(service.name().value().hashCode())
+                : "";
+        return new SiteModel(
+                HostClaim.of(service).stream()
+                        .map(claim -> new Claim(claim.host().text(), claim.path(), claim.isGuarded()))
+                        .toList(),
+                cookie,
+                site.entrance().plain(),
+                service.wire().http2(),
+                service.wire().verified(),
+                HaproxySite.of(service, users, cookie),
+                TraefikSite.of(service, users, settings.traefik()));
+    }
+
+    /** Whether HAProxy needs a reload for a new server: not every release takes such options over its socket. */
+    boolean hasFixedServers() {
+        return !cookie.isEmpty() || http2 || !haproxy.options.isEmpty();
+    }
+}

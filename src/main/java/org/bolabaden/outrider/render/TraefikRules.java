@@ -1,0 +1,135 @@
+package org.bolabaden.outrider.render;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.registry.HostClaim;
+import org.bolabaden.outrider.registry.HostPattern;
+import org.bolabaden.outrider.registry.Section;
+import org.bolabaden.outrider.registry.Service;
+
+/**
+ * The rules of Traefik's routers for services that share hosts. Pure.
+ *
+ * <p>Each leaves out what a closer one claims, so that no priority has to say who is first: those are taken by the routers of labels. And
+ * where Traefik drops a router for a middleware that it lacks, its requests do not fall to a service that asks for no login.
+ */
+public final class TraefikRules {
+    // Traefik leaves an encoded slash as it is, and many a backend does not.
+    private static final String SLASH = "(/|%2f)";
+    private static final String NO_DOTS = " && !PathRegexp(`(?i)" + SLASH + "[.]{1,2}(/|%2f|;|$)`)";
+
+    private final Map<HostPattern, List<HostClaim>> withPaths = new HashMap<>();
+    /** What a pattern may have to leave out; any other name is before it by its priority. */
+    private final List<HostClaim> beforePatterns = new ArrayList<>();
+
+    /** Among all these. */
+    public TraefikRules(Collection<Service> services) {
+        for (Service service : services) {
+            if (service.section() == Section.HTTP && service.route().isEmpty()) {
+                HostClaim.of(service).forEach(this::index);
+            }
+        }
+    }
+
+    private void index(HostClaim claim) {
+        if (!claim.path().isEmpty()) {
+            withPaths.computeIfAbsent(claim.host(), none -> new ArrayList<>()).add(claim);
+        }
+        if (claim.host().isWild() || claim.isGuarded()) {
+            beforePatterns.add(claim);
+        }
+    }
+
+    /** Whether some paths of one of its hosts are claimed by themselves. */
+    boolean sharesAHost(Service service) {
+        return !withPaths.isEmpty() && service.hosts().stream().anyMatch(withPaths::containsKey);
+    }
+
+    /** For its host names; empty: it has none. */
+    public String ofNames(Service service) {
+        return rule(service, false);
+    }
+
+    /** For its patterns; empty: it has none. */
+    String ofPatterns(Service service) {
+        return rule(service, true);
+    }
+
+    private String rule(Service service, boolean wild) {
+        return HostClaim.of(service).stream()
+                .filter(claim -> claim.host().isWild() == wild)
+                .map(this::alone)
+                .collect(Collectors.joining(" || "));
+    }
+
+    private String alone(HostClaim claim) {
+        List<HostClaim> others =
+                claim.host().isWild() ? beforePatterns : withPaths.getOrDefault(claim.host(), List.of());
+        String rule = text(claim)
+                + others.stream()
+                        .filter(other -> isBefore(other, claim))
+                        .map(other -> " && !(" + taken(other, claim.host()) + ")")
+                        .collect(Collectors.joining());
+        return rule.contains("&&") ? "(" + rule + NO_DOTS + ")" : rule;
+    }
+
+    private static boolean isBefore(HostClaim other, HostClaim claim) {
+        return !other.service().name().equals(claim.service().name())
+                && HostClaim.CLOSEST_FIRST.compare(other, claim) < 0
+                && (claim.covers(other.path()) || other.covers(claim.path()))
+                && claim.host().overlaps(other.host());
+    }
+
+    private static String text(HostClaim claim) {
+        String host = claim.host().isWild()
+                ? like(claim.host())
+                : "Host(`" + claim.host().text() + "`)";
+        return claim.path().isEmpty() ? host : host + " && (" + below(claim.path()) + ")";
+    }
+
+    /** What another one takes of that host; a path with a login in each spelling that a backend may read as it. */
+    private static String taken(HostClaim other, HostPattern host) {
+        if (other.path().isEmpty()) {
+            return like(other.host());
+        }
+        String path = other.isGuarded()
+                ? "PathRegexp(`(?i)^" + Quoting.regex(other.path()).replace("/", "(/|%2f|;[^/]*)+") + "(/|%2f|;|$)`)"
+                : below(other.path());
+        return other.host().equals(host) ? path : like(other.host()) + " && (" + path + ")";
+    }
+
+    /**
+     * A host without {@code Host}, as a rule has to leave it out: Traefik takes even a negated one for the router's own, and drops the TLS
+     * options of the router that really has it.
+     */
+    public static String like(HostPattern host) {
+        return "HostRegexp(`" + host.regex().replace("$", "[.]?$") + "`)";
+    }
+
+    private static String below(String path) {
+        return "Path(`" + path + "`) || PathPrefix(`" + path + "/`)";
+    }
+
+    /** Requests whose body is longer than that, or may be. Only these are buffered, which holds their answers back too. */
+    static String longerThan(long bytes) {
+        String digits = Long.toString(bytes);
+        StringBuilder more = new StringBuilder("[1-9][0-9]{" + digits.length() + ",}");
+        for (int at = 0; at < digits.length(); at++) {
+            if (digits.charAt(at) < '9') {
+                more.append('|')
+                        .append(digits, 0, at)
+                        .append('[')
+                        .append((char) (digits.charAt(at) + 1))
+                        .append("-9][0-9]{")
+                        .append(digits.length() - at - 1)
+                        .append('}');
+            }
+        }
+        return "HeaderRegexp(`Content-Length`, `^0*(" + more
+                + ")$`) || (!HeaderRegexp(`Content-Length`, `.`) && !Method(`GET`) && !Method(`CONNECT`))";
+    }
+}

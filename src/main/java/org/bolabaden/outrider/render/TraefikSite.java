@@ -1,0 +1,151 @@
+package org.bolabaden.outrider.render;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.Service;
+import org.bolabaden.outrider.registry.Site;
+import org.bolabaden.outrider.registry.WireProtocol;
+
+/** Says a {@link Site} in Traefik's words: middlewares, in the order in which a request passes them. Pure. */
+final class TraefikSite {
+    /** Ends the name of the middleware that only requests of a doubtful size pass. */
+    static final String SIZED = ":sized";
+
+    private final Service service;
+    private final List<SiteModel.Middleware> middlewares = new ArrayList<>();
+
+    private TraefikSite(Service service) {
+        this.service = service;
+    }
+
+    static SiteModel.ForTraefik of(Service service, LoginFile users, NodeSettings.Traefik settings) {
+        TraefikSite said = new TraefikSite(service);
+        Site.Access access = service.site().access();
+        Site.Changes changes = service.site().changes();
+        // First, so that refusals and redirects have them too.
+        said.headers(":answers", "customResponseHeaders", changes.responseHeaders());
+        if (!access.allowed().isEmpty()) {
+            said.add(":allowed", "ipAllowList", "sourceRange: " + list(access.allowed().stream()));
+        }
+        access.rate()
+                .ifPresent(rate -> said.add(
+                        ":rate",
+                        "rateLimit",
+                        "average: " + rate.requests() + ", burst: " + rate.requests() + ", period: \""
+                                + rate.period().toSeconds() + "s\""));
+        Redirect.of(service.site()).forEach(said::redirect);
+        access.users()
+                .ifPresent(file -> said.add(
+                        ":login",
+                        "basicAuth",
+                        "realm: " + Quoting.yaml(service.name().value()) + ", users: " + list(logins(users))));
+        access.forward()
+                .ifPresent(auth -> said.add(
+                        ":forward",
+                        "forwardAuth",
+                        "address: " + Quoting.yaml(auth.url().toString())
+                                + (auth.headers().isEmpty()
+                                        ? ""
+                                        : ", authResponseHeaders: " + list(auth.headers().stream()))));
+        access.largestBody().ifPresent(bytes -> said.add(SIZED, "buffering", "maxRequestBodyBytes: " + bytes));
+        if (changes.stripPath()) {
+            said.add(
+                    ":strip",
+                    "stripPrefix",
+                    "prefixes: "
+                            + list(service.site().reach().paths().stream()
+                                    .sorted(Comparator.comparing(String::length).reversed())));
+        }
+        said.headers(":requests", "customRequestHeaders", changes.requestHeaders());
+        if (changes.compress()) {
+            said.add(":compress", "compress", "includedContentTypes: " + list(SiteModel.TEXTS.stream()));
+        }
+        return new SiteModel.ForTraefik(List.copyOf(said.middlewares), said.tls(settings), said.transport());
+    }
+
+    /** Where the file has nobody there is one user, whose hash is that of no password. */
+    private static Stream<String> logins(LoginFile users) {
+        return users.hashes().isEmpty()
+                ? Stream.of("nobody:{SHA}!")
+                : users.hashes().entrySet().stream().map(login -> login.getKey() + ":" + login.getValue());
+    }
+
+    private void add(String suffix, String type, String keys) {
+        middlewares.add(new SiteModel.Middleware(service.name() + suffix, "{" + type + ": {" + keys + "}}"));
+    }
+
+    private void headers(String suffix, String key, Map<String, String> headers) {
+        if (!headers.isEmpty()) {
+            add(
+                    suffix,
+                    "headers",
+                    key
+                            + headers.entrySet().stream()
+                                    .map(header ->
+                                            Quoting.yaml(header.getKey()) + ": " + Quoting.yaml(header.getValue()))
+                                    .collect(Collectors.joining(", ", ": {", "}")));
+        }
+    }
+
+    private void redirect(Redirect one) {
+        String host = one.host().isEmpty() ? "[^/]+" : "(?i:" + Quoting.regex(one.host()) + ")[.]?(?::[0-9]+)?";
+        String regex =
+                "^(https?://" + host + ")" + Quoting.regex(one.path()) + (one.below() ? "([/?].*)?$" : "([?].*)?$");
+        add(
+                ":moved" + middlewares.size(),
+                "redirectRegex",
+                "regex: " + Quoting.yaml(regex) + ", replacement: "
+                        + Quoting.yaml((one.staysAtTheHost() ? "${1}" : "") + one.to() + "${2}") + ", permanent: true");
+    }
+
+    /** A resolver finds the names of a rule itself, but no pattern. */
+    private String tls(NodeSettings.Traefik settings) {
+        Site.Entrance entrance = service.site().entrance();
+        List<String> keys = new ArrayList<>();
+        entrance.resolver().or(settings::certificateResolver).ifPresent(resolver -> {
+            keys.add("certResolver: " + Quoting.yaml(resolver));
+            List<String> names = service.hosts().stream()
+                    .map(host -> host.text().replaceFirst("^[^.]*\\*[^.]*", "*"))
+                    .filter(name -> name.lastIndexOf('*') <= 0 && name.contains("."))
+                    .distinct()
+                    .toList();
+            if (names.stream().anyMatch(name -> name.startsWith("*"))) {
+                keys.add(names.stream()
+                        .map(name -> "{main: " + Quoting.yaml(name) + "}")
+                        .collect(Collectors.joining(", ", "domains: [", "]")));
+            }
+        });
+        entrance.options().ifPresent(options -> keys.add("options: " + Quoting.yaml(options)));
+        return String.join(", ", keys);
+    }
+
+    private List<String> transport() {
+        WireProtocol wire = service.wire();
+        if (service.site().timeout().isEmpty() && !wire.tls() && wire.verified()) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add("forwardingTimeouts: {dialTimeout: \"500ms\""
+                + service.site()
+                        .timeout()
+                        .map(time -> ", responseHeaderTimeout: \"" + time.toMillis() + "ms\"")
+                        .orElse("")
+                + "}");
+        if (!wire.verified()) {
+            lines.add("insecureSkipVerify: true");
+        }
+        if (!wire.http2()) {
+            lines.add("disableHTTP2: true");
+        }
+        return lines;
+    }
+
+    private static String list(Stream<String> texts) {
+        return texts.map(Quoting::yaml).collect(Collectors.joining(", ", "[", "]"));
+    }
+}
