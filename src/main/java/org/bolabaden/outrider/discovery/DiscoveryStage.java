@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.observe.Event;
@@ -21,11 +23,13 @@ import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
 import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.observe.Worker;
+import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.PeerList;
+import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.Stage;
 
 /**
@@ -43,10 +47,13 @@ public final class DiscoveryStage implements Stage {
     private final EventSink events;
     private final TraefikWatch traefik;
     private final SharedChallenges challenges;
+    private final DrainedContainers drained =
+            new DrainedContainers(() -> running().registry());
     private final SilentNodes silent = new SilentNodes();
     private final Worker worker;
     private volatile Supplier<Map<NodeName, Optional<NodeOffers>>> heard = Map::of;
     private volatile Runnable changed = () -> {};
+    private volatile Consumer<BackendId> check = backend -> {};
     private volatile Runnable news = () -> {};
     private volatile Merged merged;
     private volatile EdgeCheckPace pace = new EdgeCheckPace(Map.of());
@@ -104,7 +111,8 @@ public final class DiscoveryStage implements Stage {
                 Duration.ZERO,
                 this::turn,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
-        this.traefik = new TraefikWatch(files, Optional.ofNullable(words.get(self)), this::offered, events, clock);
+        this.traefik = new TraefikWatch(
+                files, Optional.ofNullable(words.get(self)), this::offered, drained::look, events, clock);
         this.merged = merge(now, Optional.empty());
     }
 
@@ -123,10 +131,23 @@ public final class DiscoveryStage implements Stage {
      *
      * @param peers what those say of their Traefiks that were heard; empty: one that does not tell
      * @param follower is run after the running configuration changed because of them, and may take its time
+     * @param checker has a backend checked soon
      */
-    public void connect(Supplier<Map<NodeName, Optional<NodeOffers>>> peers, Runnable follower) {
+    public void connect(
+            Supplier<Map<NodeName, Optional<NodeOffers>>> peers, Runnable follower, Consumer<BackendId> checker) {
+        check = checker;
         heard = peers;
         changed = follower;
+    }
+
+    /** Has Traefik asked about these, as far as they are containers of this node. */
+    public void watchDrained(Supplier<Set<BackendId>> backends) {
+        drained.connect(backends);
+    }
+
+    /** Of each of them, whether it still gets visitors. */
+    public Map<BackendId, Boolean> drainedServing() {
+        return drained.serving();
     }
 
     /** Has that run as soon as this node has something else to tell the others; on a thread that it must not hold. */
@@ -157,7 +178,10 @@ public final class DiscoveryStage implements Stage {
         Map<NodeName, NodeOffers> latest = words;
         Map<String, URI> containers = traefik.seen().containers();
         SharedServices shared = SharedServices.of(now.settings(), now.registry(), latest, containers, clock.instant());
-        pace = EdgeCheckPace.of(shared.routes(), now.registry().discovery());
+        pace = EdgeCheckPace.of(
+                shared.routes(),
+                now.registry().discovery(),
+                now.registry().nameOf(now.settings().node()));
         if (shared.routes().isEmpty()) {
             return new Merged(now, latest, containers, now, List.of());
         }
@@ -263,7 +287,21 @@ public final class DiscoveryStage implements Stage {
         }
         merged = merge(now, Optional.of(before));
         RouteEvents.between(before.routes(), merged.routes()).forEach(events::emit);
+        checkMoved(before, merged);
         return !merged.running().equals(before.running());
+    }
+
+    /** Where containers of a known name came or went, its next check may be far off. */
+    private void checkMoved(Merged before, Merged now) {
+        Map<ServiceName, SharedRoute> known =
+                before.routes().stream().collect(Collectors.toMap(SharedRoute::name, route -> route));
+        now.routes().stream()
+                .filter(route ->
+                        !known.getOrDefault(route.name(), route).owners().equals(route.owners()))
+                .flatMap(route -> before.running().registry().service(route.name()).stream())
+                .flatMap(service -> service.backends().stream())
+                .map(Backend::id)
+                .forEach(check);
     }
 
     /** Of each node of the fleet what it said last, be it to an earlier process. */

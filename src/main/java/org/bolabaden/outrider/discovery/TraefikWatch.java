@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +41,7 @@ final class TraefikWatch implements AutoCloseable {
 
     private final Supplier<Configuration> files;
     private final Runnable changed;
+    private final Consumer<TraefikApi> asker;
     private final EventSink events;
     private final InstantSource clock;
     private final Worker worker;
@@ -79,15 +81,18 @@ final class TraefikWatch implements AutoCloseable {
      * @param files what the user's files say
      * @param known what an earlier process told the others
      * @param changed is run when there is something else to tell
+     * @param asker may ask it more after each look
      */
     TraefikWatch(
             Supplier<Configuration> files,
             Optional<NodeOffers> known,
             Runnable changed,
+            Consumer<TraefikApi> asker,
             EventSink events,
             InstantSource clock) {
         this.files = files;
         this.changed = changed;
+        this.asker = asker;
         this.events = events;
         this.clock = clock;
         this.seen = new Seen(known, List.of(), Map.of());
@@ -166,6 +171,7 @@ final class TraefikWatch implements AutoCloseable {
                         .reason(answering.map(TraefikApi::toString).orElse("") + " answers"));
             }
             take(found, edge(wanted, now), now);
+            answering.ifPresent(asker);
             failures = 0;
             fault = Optional.empty();
         } catch (IOException gone) {

@@ -239,7 +239,8 @@ class SidecarWiring {
                 sharing,
                 service -> primaries.offeredAt(service, services.get()));
         containers.connect(() -> peers.fleet().containers(), this::onDiscovered);
-        discovery.connect(() -> peers.fleet().offers(), this::onDiscovered);
+        discovery.connect(() -> peers.fleet().offers(), this::onDiscovered, engine::probeSoon);
+        discovery.watchDrained(stages::drained);
         prometheus.register(probes);
         prometheus.register(primaries.metrics());
         StageMetrics.register(stages, engine, meters);

@@ -2,11 +2,14 @@ package org.bolabaden.outrider.stages;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.DiscoveryStage;
 import org.bolabaden.outrider.distribution.DistributionStage;
@@ -104,6 +107,20 @@ public record Stages(
      * HAProxy, or it does not answer. Blocks for a second at most.
      */
     public Map<BackendId, SessionCount.Busy> busy() {
+        Map<BackendId, SessionCount.Busy> all = new HashMap<>(busyInHaproxy());
+        // Traefik does not count what is under way.
+        discovery.drainedServing().forEach((backend, serving) -> all.put(backend, new SessionCount.Busy(0, serving)));
+        return all;
+    }
+
+    /** The backends of all drains in force. */
+    public Set<BackendId> drained() {
+        return drains.inForce().all().stream()
+                .flatMap(drain -> drain.target().among(services()).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private Map<BackendId, SessionCount.Busy> busyInHaproxy() {
         try {
             return haproxy.isPresent() ? haproxy.get().busy() : Map.of();
         } catch (IOException silent) {

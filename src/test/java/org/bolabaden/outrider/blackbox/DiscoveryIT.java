@@ -128,8 +128,9 @@ class DiscoveryIT {
         String backend = host + "/127.0.0.1:" + node(1).traefik().port("websecure");
         node(1).awaitHealthy(host, 2);
 
-        node(1).sidecar().drain(backend);
-        awaitWithoutLoss(1, host, "drained on node2");
+        assertThat(Artefact.runIn(node(1).sidecar().directory(), "drain", backend, "--wait")
+                        .exit())
+                .isZero();
         node(1).stop("drained");
         assertThat(answers(1, host, 20)).containsExactly("drained on node2");
 
@@ -235,6 +236,29 @@ class DiscoveryIT {
                     && node(3).sidecar().get("/api/v1/discovered").body().contains(host);
         });
         assertThat(answers(3, host, 20)).containsExactly("lasting on node1");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void manyNamesShareTheirRoutersAndEachKeepsItsApplicationAndItsLogin() {
+        node(1).run("open", rule("many-100.example.org"), "127.0.0.38", PORT);
+        node(1).run("shut", rule("many-101.example.org"), "127.0.0.39", PORT, "login");
+        node(1).name(
+                        "open",
+                        IntStream.range(102, 210)
+                                .mapToObj("many-%d.example.org"::formatted)
+                                .toList());
+
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> node(3).traefik()
+                        .api("http/routers?search=many-101")
+                        .toString()
+                        .contains("many-100"));
+
+        awaitEverywhere("many-209.example.org", "/", "open on node1");
+        awaitEverywhere("many-101.example.org", "/", "401");
+        awaitEverywhere("many-101.example.org", "/", "shut on node1", "-u", "me:password");
     }
 
     /** The last one: that node does not come back. */

@@ -96,6 +96,13 @@ final class LabelledNode implements AutoCloseable {
         return application;
     }
 
+    /** More host names for an application, each with a router of its own. */
+    void name(String router, List<String> hosts) {
+        hosts.forEach(host ->
+                routers.put(host.replace('.', '-'), routers.get(router).replaceFirst("`.*`", "`" + host + "`")));
+        traefik.write(LABELS, labels());
+    }
+
     /** Its labels ask for a middleware more, as after {@code docker compose up}. */
     void pass(String router, String middleware) {
         routers.computeIfPresent(router, (name, line) -> line.replace("middlewares: [", "middlewares: [" + middleware));

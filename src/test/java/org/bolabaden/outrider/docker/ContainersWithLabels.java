@@ -231,7 +231,7 @@ class ContainersWithLabels {
                 "wiki",
                 twins("wiki", 500, "a container is drained and stopped")
                         .happens(() -> hosts.node(1)
-                                .sh(TraefikHosts.outrider() + " drain" + backend + " && sleep 5 && docker stop wiki"))
+                                .sh(TraefikHosts.outrider() + " drain" + backend + " --wait && docker stop wiki"))
                         .mended(() -> hosts.node(1)
                                 .sh("docker start wiki && " + TraefikHosts.outrider() + " undrain" + backend)));
     }
@@ -300,7 +300,11 @@ class ContainersWithLabels {
                     hosts.startOutrider(dying);
                 });
 
-        outcome.lostNothingButWhatWasHandedOn("mail.example.org");
+        // Until its checks have timed out, a node without the container hands some visitors to the dead one.
+        assertThat(outcome.lost())
+                .allMatch(visit -> visit.address().equals(hosts.node(2).address()))
+                .allMatch(visit -> visit.began()
+                        < outcome.happened() + outcome.convergence().toMillis() + 2_000);
         allAnswerEverywhere();
     }
 }

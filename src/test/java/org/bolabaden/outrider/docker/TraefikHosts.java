@@ -102,14 +102,18 @@ final class TraefikHosts implements Cluster, AutoCloseable {
                   dns: {acme: {storage: /dns.json, keyType: EC256, dnsChallenge: {provider: cloudflare, resolvers: ["%2$s:53"]}}}
                   letsencrypt: {acme: {storage: /http.json, keyType: EC256, httpChallenge: {entryPoint: web}}}
                 END
+                cp %4$s /etc/traefik/default.key
                 cat >/etc/traefik/dynamic/tls.yaml <<'END'
+                http:
+                  routers:
+                    wildcard: {rule: "Host(`wildcard.example.org`)", service: noop@internal, tls: {certResolver: dns, domains: [{main: "*.example.org"}]}}
                 tls:
-                  stores: {default: {defaultGeneratedCert: {resolver: dns, domain: {main: "*.example.org"}}}}
+                  stores: {default: {defaultCertificate: {certFile: /client.pem, keyFile: /etc/traefik/default.key}}}
                   options: {clients: {clientAuth: {caFiles: [/client.pem], clientAuthType: RequireAndVerifyClientCert}}}
                 END
                 docker run -d --name traefik --restart always --network host -v /etc/traefik:/etc/traefik -v %1$s:/client.pem:ro \\
                     -e CF_DNS_API_TOKEN=%3$s -v /run/docker.sock:/var/run/docker.sock:ro traefik:v3.7.13
-                """.formatted(file("client.pem"), PublicDns.ADDRESS, CloudflareStandIn.TOKEN));
+                """.formatted(file("client.pem"), PublicDns.ADDRESS, CloudflareStandIn.TOKEN, file("client.key")));
     }
 
     void startOutrider(DockerHost node) {
@@ -117,7 +121,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
                 mkdir -p /etc/haproxy
                 cat >/etc/bolabaden/watcher.yaml <<'END'
                 discovery: {ca_file: /etc/traefik/root.pem, docker: "unix:///run/docker.sock"}
-                traefik: {cert_resolver: letsencrypt}
+                traefik: {https_entrypoint: websecure, cert_resolver: letsencrypt}
                 haproxy: {socket: /run/admin.sock, master_socket: /run/master.sock}
                 templates:
                   - {input: "builtin:traefik-http", output: /etc/traefik/dynamic/outrider.yaml}

@@ -1,0 +1,66 @@
+package org.bolabaden.outrider.discovery;
+
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.DiscoveredRoute;
+import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.registry.Service;
+import org.bolabaden.outrider.traefik.TraefikApi;
+
+/**
+ * Whether this node's drained containers still get visitors, by the word of its Traefik: a busy one takes seconds for a new file, and
+ * who stops the container before that loses requests.
+ */
+final class DrainedContainers {
+    private final Supplier<Registry> running;
+    private volatile Supplier<Set<BackendId>> drained = Set::of;
+    private volatile Set<BackendId> passedOver = Set.of();
+
+    DrainedContainers(Supplier<Registry> running) {
+        this.running = running;
+    }
+
+    void connect(Supplier<Set<BackendId>> now) {
+        drained = now;
+    }
+
+    /** Asks whether the routers that send visitors on stand above the labels. Blocks. */
+    void look(TraefikApi api) {
+        passedOver = own().filter(backend -> passedOver.contains(backend)
+                        || running.get()
+                                .service(backend.service())
+                                .filter(service -> isRaised(service, api))
+                                .isPresent())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static boolean isRaised(Service service, TraefikApi api) {
+        OptionalInt above = service.route().map(DiscoveredRoute::above).orElse(OptionalInt.empty());
+        return service.backends().size() > 1
+                && above.isPresent()
+                && api.priority(service.name().value()).equals(above);
+    }
+
+    /** Of each, whether it does. Asks nobody. */
+    Map<BackendId, Boolean> serving() {
+        return own().collect(Collectors.toMap(backend -> backend, backend -> !passedOver.contains(backend)));
+    }
+
+    private Stream<BackendId> own() {
+        return drained.get().stream()
+                .filter(id ->
+                        running
+                                .get()
+                                .service(id.service())
+                                .filter(service -> service.route().isPresent())
+                                .stream()
+                                .flatMap(service -> service.backends().stream())
+                                .anyMatch(backend ->
+                                        backend.local() && backend.id().equals(id)));
+    }
+}
