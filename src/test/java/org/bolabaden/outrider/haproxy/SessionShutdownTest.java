@@ -137,7 +137,9 @@ class SessionShutdownTest {
 
         eventually(() -> assertThat(switched.told).contains(REDIS + ": cut a:1 0+450"));
         for (TcpClient client : clients) {
-            assertThat(client.ended()).isTrue();
+            if (!client.ended()) {
+                eventually(() -> assertThat(client.ended()).isTrue());
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>More of them: {@code ./mvnw test -Dtest=SentinelModelTest -Doutrider.schedules=200000}, others by {@code
  * -Doutrider.schedules.from=…}.
  */
+@Tag("slow")
 class SentinelModelTest {
     private static final int COUNT = Integer.getInteger("outrider.schedules", 200);
     private static final int FROM = Integer.getInteger("outrider.schedules.from", 1);
@@ -71,12 +73,12 @@ class SentinelModelTest {
 
         Schedule small = Simulation.shrunk(schedule, BrokenElection.WITHOUT_COUNTING_VOTES);
 
-        assertThat(Simulation.failure(small, BrokenElection.WITHOUT_COUNTING_VOTES))
-                .isPresent();
+        Optional<Character> broken =
+                Simulation.failure(small, BrokenElection.WITHOUT_COUNTING_VOTES).map(message -> message.charAt(0));
+        assertThat(broken).isPresent();
         assertThat(small.simpler())
                 .allSatisfy(simpler -> assertThat(Simulation.failure(simpler, BrokenElection.WITHOUT_COUNTING_VOTES)
                                 .map(message -> message.charAt(0)))
-                        .isNotEqualTo(Simulation.failure(small, BrokenElection.WITHOUT_COUNTING_VOTES)
-                                .map(message -> message.charAt(0))));
+                        .isNotEqualTo(broken));
     }
 }
