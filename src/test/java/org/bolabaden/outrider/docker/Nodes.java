@@ -53,6 +53,8 @@ final class Nodes implements Cluster, AutoCloseable {
     DockerHost first() throws IOException {
         if (nodes.isEmpty()) {
             DockerHost host = another();
+            // As on many a host.
+            host.sh("docker run -d -p 127.0.0.1:8080:80 nginx:1.29");
             reader.follow(host, Guide.section("One host"));
         }
         return nodes.getFirst();

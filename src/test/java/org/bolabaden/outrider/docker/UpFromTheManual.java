@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -37,10 +38,57 @@ class UpFromTheManual {
         // Whatever listens here by now, its own and the service's container, is no reason to refuse.
         assertThat(nodes.reader().type(host, "sudo helm-free-deploy/bootstrap.sh"))
                 .contains("there is nothing to do");
-        // ssh for git runs for nobody without a name.
-        assertThat(host.run("docker exec bolabaden-outrider-1 ssh -G example.org")
-                        .exit())
-                .isZero();
+    }
+
+    @Test
+    @Order(2)
+    void theRegistryComesByGitOverSsh(Nodes nodes) throws Exception {
+        DockerHost host = nodes.first();
+        host.sh("""
+                mkdir -p /run/sshd /run/forge && cd /run/forge
+                git init -q -b main
+                sed 's/^  www.example.org:/&\\n    aliases: [pushed.example.org]/' /etc/bolabaden/services.yaml >services.yaml
+                git add . && git -c user.name=test -c user.email=test@example.org commit -qm services
+                ssh-keygen -qt ed25519 -N "" -f host_key
+                ssh-keygen -qt ed25519 -N "" -f /etc/bolabaden/deploy_key
+                chown 65532 /etc/bolabaden/deploy_key
+                /usr/sbin/sshd -f /dev/null -h /run/forge/host_key -o AuthorizedKeysFile=/etc/bolabaden/deploy_key.pub -o StrictModes=no
+                echo '{method: git, repo: "root@10.8.0.1:/run/forge", key_file: deploy_key}' >/etc/bolabaden/distribution.yaml
+                """);
+        try {
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() ->
+                            assertThat(host.api("/api/v1/services").toString()).contains("pushed.example.org"));
+        } finally {
+            host.sh("rm /etc/bolabaden/distribution.yaml; kill $(cat /run/sshd.pid)");
+        }
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(host.api("/api/v1/services").toString()).doesNotContain("pushed.example.org"));
+    }
+
+    @Test
+    @Order(2)
+    void theDebianPackageWritesTheFileThatHaproxysPackageLeft(Nodes nodes) throws Exception {
+        String given = Guide.section("Without Docker").steps().stream()
+                .flatMap(String::lines)
+                .filter(line -> line.startsWith("sudo chown"))
+                .collect(Collectors.joining("\n"))
+                .replace("sudo ", "");
+
+        String written = nodes.first().sh("""
+                docker run --rm -i --user root --entrypoint bash -v %s:/built:ro stand-in/haproxy -e <<'END'
+                mkdir /etc/haproxy && printf 'global\\n  maxconn 77\\n' >/etc/haproxy/haproxy.cfg
+                dpkg -i /built/outrider_*.deb
+                %s
+                echo 'templates: [{input: "builtin:haproxy-tcp", output: /etc/haproxy/haproxy.cfg, reload: [/bin/true]}]' >/etc/bolabaden/watcher.yaml
+                echo '{version: 1, tcp: {db: {port: 15432, backends: ["127.0.0.1:5432"]}}}' >/etc/bolabaden/services.yaml
+                runuser -u outrider -- outrider render
+                cat /etc/haproxy/haproxy.cfg
+                END
+                """.formatted(Debian.executable().getParent(), given));
+
+        assertThat(written).contains("maxconn 77", "backend db");
     }
 
     @Test
