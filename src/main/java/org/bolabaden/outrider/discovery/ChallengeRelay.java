@@ -40,6 +40,8 @@ final class ChallengeRelay implements AutoCloseable {
     // Forty names of three nodes, each asked from several places at once. Each question holds a descriptor.
     private static final int MOST_QUESTIONS = 1_000;
     private static final int IDLE_SECONDS = 10;
+    // The next one is usually that of api.agent_check.
+    private static final int ABOVE_API = 10;
     private static final int LAST_PORT = 65_535;
 
     private final Vertx vertx;
@@ -55,7 +57,7 @@ final class ChallengeRelay implements AutoCloseable {
     }
 
     /**
-     * Answers for these nodes from now on, at the port after the API's, or at any other if that is taken.
+     * Answers for these nodes from now on, ten ports above the API's, or at any other if that is taken.
      *
      * @param nodes their edges for plain HTTP, this node's too
      * @return its port
@@ -64,7 +66,8 @@ final class ChallengeRelay implements AutoCloseable {
         edges = List.copyOf(nodes);
         if (server.isEmpty()) {
             server = Optional.of(HttpCaller.await(
-                    listen(api.host(), Math.min(api.port() + 1, LAST_PORT)).recover(taken -> listen(api.host(), 0)),
+                    listen(api.host(), Math.min(api.port() + ABOVE_API, LAST_PORT))
+                            .recover(taken -> listen(api.host(), 0)),
                     DEADLINE));
         }
         return server.orElseThrow().actualPort();

@@ -30,6 +30,14 @@ record RouterPriorities(NodeName self, List<OfferedRoute> labels, List<NodeOffer
                 own.map(NodeOffers::home).orElse(List.of()));
     }
 
+    /** The same, for the routes of that host alone. */
+    RouterPriorities at(String host) {
+        return new RouterPriorities(
+                self,
+                labels.stream().filter(label -> label.host().equals(host)).toList(),
+                home.stream().filter(router -> router.host().equals(host)).toList());
+    }
+
     /** Below every label's. A node that has none still comes before its own router for hosts that nobody serves. */
     int below(SharedRoute shared) {
         boolean here = shared.owners().containsKey(self)

@@ -148,7 +148,8 @@ record SharedServices(List<SharedRoute> routes, Registry registry) {
 
         private DiscoveredRoute route(SharedRoute shared, List<SharedRoute> all, Map<BackendId, URI> plainEdges) {
             Optional<NodeOffers> own = Optional.ofNullable(words.get(self));
-            RouterPriorities here = RouterPriorities.on(self, own);
+            RouterPriorities here =
+                    RouterPriorities.on(self, own).at(shared.route().host());
             OfferedRoute route = shared.route();
             return new DiscoveredRoute(
                     route.router(),

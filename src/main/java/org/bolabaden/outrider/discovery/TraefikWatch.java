@@ -25,13 +25,18 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.traefik.ApiRouter;
+import org.bolabaden.outrider.traefik.QuietWrites;
 import org.bolabaden.outrider.traefik.TraefikApi;
 import org.bolabaden.outrider.traefik.TraefikLists;
 
-/** Looks at what the Traefik beside us has once a second, and at once when it counts other routers, on a thread of its own. */
+/**
+ * Follows what the Traefik beside us has, on a thread of its own. It asks for the counts four times a second and for the routers once;
+ * it reads everything when one of these has changed, and every ten seconds.
+ */
 final class TraefikWatch implements AutoCloseable {
     private static final Duration PACE = Duration.ofSeconds(1);
-    private static final Duration BETWEEN_COUNTS = Duration.ofMillis(200);
+    private static final Duration BETWEEN_COUNTS = Duration.ofMillis(250);
+    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(10);
     // Four lists of some pages, each with its own deadline.
     private static final Duration LONGEST_LOOK = Duration.ofMinutes(2);
     private static final int TOLD_AT = 3;
@@ -56,6 +61,8 @@ final class TraefikWatch implements AutoCloseable {
     private Optional<JsonNode> counts = Optional.empty();
     private long askedForSettings;
     private long looked = System.nanoTime() - PACE.toNanos();
+    private long asked = looked;
+    private Optional<Configuration> lookedBy = Optional.empty();
     private OfferHistory history;
     private int failures;
     private volatile Optional<String> fault = Optional.empty();
@@ -81,7 +88,7 @@ final class TraefikWatch implements AutoCloseable {
      * @param files what the user's files say
      * @param known what an earlier process told the others
      * @param changed is run when there is something else to tell
-     * @param asker may ask it more after each look
+     * @param asker may ask it more once a second
      */
     TraefikWatch(
             Supplier<Configuration> files,
@@ -132,9 +139,15 @@ final class TraefikWatch implements AutoCloseable {
         long began = System.nanoTime();
         Configuration now = files.get();
         Optional<DiscoverySettings> wanted = now.settings().discovery().filter(how -> hasTraefik(how, now.settings()));
-        if (wanted.isPresent() && (hasOtherCounts() || began - looked >= PACE.toNanos())) {
+        boolean due = began - asked >= PACE.toNanos();
+        if (wanted.isPresent() && (hasOtherCounts() || (due && mayHaveChanged(now, began)))) {
             looked = began;
+            lookedBy = Optional.of(now);
             look(wanted.get(), now);
+        }
+        if (due) {
+            asked = began;
+            answering.filter(api -> failures == 0).ifPresent(asker);
         }
         Duration left = BETWEEN_COUNTS.minusNanos(System.nanoTime() - began);
         return left.isNegative() ? Duration.ZERO : left;
@@ -146,6 +159,15 @@ final class TraefikWatch implements AutoCloseable {
                 || wanted.traefik().or(settings.traefik()::api).isPresent()
                 || settings.templates().stream()
                         .anyMatch(template -> template.input().startsWith("builtin:traefik"));
+    }
+
+    private boolean mayHaveChanged(Configuration now, long at) {
+        return failures > 0
+                || at - looked >= BETWEEN_LOOKS.toNanos()
+                || !lookedBy.equals(Optional.of(now))
+                || answering
+                        .map(api -> reader.mayHaveChanged(api, now.settings().templates()))
+                        .orElse(true);
     }
 
     private boolean hasOtherCounts() {
@@ -171,9 +193,9 @@ final class TraefikWatch implements AutoCloseable {
                         .reason(answering.map(TraefikApi::toString).orElse("") + " answers"));
             }
             take(found, edge(wanted, now), now);
-            answering.ifPresent(asker);
             failures = 0;
             fault = Optional.empty();
+            QuietWrites.prepare(now.settings().templates());
         } catch (IOException gone) {
             String why = "what containers' labels give to Traefik is not seen: " + gone.getMessage()
                     + "; what it had last is served on; expected discovery.traefik to be its API";

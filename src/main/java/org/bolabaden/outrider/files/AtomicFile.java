@@ -29,6 +29,7 @@ import java.util.regex.Pattern;
 public final class AtomicFile {
     // Neither "haproxy -f DIR" (*.cfg) nor Traefik (*.yaml, *.yml, *.toml) reads such a name.
     private static final String MARK = ".outrider-";
+    private static final String ASIDE = ".outrider";
     private static final String SUFFIX = ".new";
     private static final String UNFINISHED = Pattern.quote(MARK) + "[0-9]+" + Pattern.quote(SUFFIX);
     private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rw-------");
@@ -74,7 +75,10 @@ public final class AtomicFile {
             Path file, byte[] content, Function<Optional<Set<PosixFilePermission>>, Set<PosixFilePermission>> mode)
             throws IOException {
         Path target = target(file);
-        Path directory = directory(target);
+        Path aside = target.resolveSibling(ASIDE);
+        Path directory = Files.isDirectory(aside, LinkOption.NOFOLLOW_LINKS) && Files.isWritable(aside)
+                ? aside
+                : directory(target);
         String prefix = "." + target.getFileName() + MARK;
         removeLeftovers(directory, Pattern.compile(Pattern.quote("." + target.getFileName()) + UNFINISHED));
         Path next = Files.createTempFile(directory, prefix, SUFFIX);
@@ -93,6 +97,24 @@ public final class AtomicFile {
             if (!written) {
                 Files.deleteIfExists(next);
             }
+        }
+    }
+
+    /** Whether that is a content which is about to replace a file. */
+    public static boolean isPending(Path file) {
+        return file.toString().matches(".*" + UNFINISHED);
+    }
+
+    /** Has what replaces the files of that one's directory written in a directory below it, which everybody may list. */
+    public static void prepareAside(Path file) {
+        Path aside = file.resolveSibling(ASIDE);
+        try {
+            if (!Files.exists(aside, LinkOption.NOFOLLOW_LINKS)) {
+                Files.setPosixFilePermissions(
+                        Files.createDirectory(aside), PosixFilePermissions.fromString("rwxr-xr-x"));
+            }
+        } catch (IOException refused) {
+            // Then it is written beside them.
         }
     }
 

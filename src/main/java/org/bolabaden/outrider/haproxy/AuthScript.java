@@ -22,6 +22,10 @@ public final class AuthScript implements OutputCheck {
             try {
                 if (candidate.text().contains("\n  lua-load " + FILE)) {
                     keep(candidate.file().resolveSibling(FILE));
+                    // Behind a link, the file is judged in another directory than HAProxy finds it in.
+                    if (AtomicFile.isPending(candidate.file())) {
+                        keep(candidate.template().output().resolveSibling(FILE));
+                    }
                 }
             } catch (IOException failed) {
                 return List.of(candidate.template().output().resolveSibling(FILE)

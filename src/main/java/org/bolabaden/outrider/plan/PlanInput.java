@@ -2,6 +2,7 @@ package org.bolabaden.outrider.plan;
 
 import java.net.InetAddress;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,8 @@ public record PlanInput(
     private static final Primary NOT_ASKED = new Primary.Unknown(Set.of(), "nobody has been asked yet");
 
     public PlanInput {
-        held = Map.copyOf(held);
+        // Not Map.copyOf: names that count up have hashes in a row, among which its probing goes far.
+        held = Collections.unmodifiableMap(new HashMap<>(held));
         primaries = Map.copyOf(primaries);
     }
 

@@ -135,11 +135,14 @@ public final class ApiRouter {
         return """
                 # Outrider's own way to Traefik's API. The key is new at each start.
                 http:
+                  middlewares:
+                    ":api": {compress: {}}
                   routers:
                     ":api":
                       rule: "PathPrefix(`/api/`) && Header(`%s`, `%s`) && (%s)"
                       priority: 1000000
                       service: "api@internal"
+                      middlewares: [":api"]
                       tls: {}
                 """.formatted(TraefikApi.KEY_HEADER, key, here);
     }

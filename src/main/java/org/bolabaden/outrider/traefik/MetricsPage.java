@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.traefik;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
 
 /** Fetches what Traefik says of itself, at most 32 MiB at once and within some seconds. */
@@ -24,17 +26,23 @@ final class MetricsPage {
     /**
      * An answer.
      *
+     * @param packed whether the body is compressed: to be compared it need not be unpacked
      * @param nextPage the number of the next page, as the API has it; empty: none was named
      */
-    record Answer(ByteBuffer body, Optional<String> nextPage) {
-        String text() {
+    record Answer(ByteBuffer body, boolean packed, Optional<String> nextPage) {
+        String text() throws IOException {
             return new String(bytes(), StandardCharsets.UTF_8);
         }
 
-        byte[] bytes() {
+        byte[] bytes() throws IOException {
             byte[] bytes = new byte[body.remaining()];
             body.get(0, bytes);
-            return bytes;
+            if (!packed) {
+                return bytes;
+            }
+            try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
+                return read(in, System.nanoTime());
+            }
         }
     }
 
@@ -61,6 +69,8 @@ final class MetricsPage {
         key.ifPresent(own -> connection.setRequestProperty(TraefikApi.KEY_HEADER, own.text()));
         if (key.isPresent() && connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(key.get().sockets());
+            // Decrypting a list costs more than all else.
+            connection.setRequestProperty("Accept-Encoding", "gzip");
             secure.setHostnameVerifier((host, session) -> true);
         }
         try {
@@ -70,7 +80,9 @@ final class MetricsPage {
             }
             try (InputStream in = connection.getInputStream()) {
                 return new Answer(
-                        read(in, System.nanoTime()), Optional.ofNullable(connection.getHeaderField("X-Next-Page")));
+                        ByteBuffer.wrap(read(in, System.nanoTime())),
+                        "gzip".equals(connection.getContentEncoding()),
+                        Optional.ofNullable(connection.getHeaderField("X-Next-Page")));
             }
         } catch (IOException | RuntimeException failed) {
             connection.disconnect();
@@ -78,7 +90,7 @@ final class MetricsPage {
         }
     }
 
-    private static ByteBuffer read(InputStream in, long began) throws IOException {
+    private static byte[] read(InputStream in, long began) throws IOException {
         ByteArrayOutputStream page = new ByteArrayOutputStream();
         byte[] chunk = new byte[CHUNK];
         for (int read = in.read(chunk); read >= 0; read = in.read(chunk)) {
@@ -90,6 +102,6 @@ final class MetricsPage {
                 throw new IOException("the answer takes too long");
             }
         }
-        return ByteBuffer.wrap(page.toByteArray());
+        return page.toByteArray();
     }
 }

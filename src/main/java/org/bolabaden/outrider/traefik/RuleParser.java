@@ -61,10 +61,12 @@ public final class RuleParser extends RuleGrammar {
     @Override
     RouteRule matcher() {
         String name = name();
-        String known = matchers.keySet().stream()
-                .filter(matcher -> spellings(matcher).contains(name))
-                .findFirst()
-                .orElseThrow(() -> unknown(name));
+        String known = matchers.containsKey(name)
+                ? name
+                : matchers.keySet().stream()
+                        .filter(matcher -> spellings(matcher).contains(name))
+                        .findFirst()
+                        .orElseThrow(() -> unknown(name));
         require("(", "expected ( after " + name);
         List<String> arguments = arguments();
         Set<Integer> counts = matchers.getOrDefault(known, Set.of());

@@ -37,6 +37,9 @@ public final class TraefikLists {
     private static final Duration TAKES_A_FILE = Duration.ofSeconds(6);
 
     private final Map<String, Parsed> parsed = new HashMap<>();
+    /** By which routers were asked for the last time; none: they are too many to be asked for so again. */
+    private Set<String> searches = Set.of();
+
     private Optional<Whole> whole = Optional.empty();
     private Map<Path, Long> files = Map.of();
     private long filesChanged = System.nanoTime() - TAKES_A_FILE.toNanos();
@@ -67,10 +70,12 @@ public final class TraefikLists {
      */
     public Lists read(TraefikApi api, JsonNode overview, List<NodeSettings.Template> templates) throws IOException {
         Optional<Whole> before = whole;
+        searches = Set.of();
         // A Traefik that fails or has little may be starting, with other settings.
         whole = Optional.empty();
         if (overview.at("/http/routers/total").asInt() <= FEW
                 || ProviderFiles.rendered(templates).isEmpty()) {
+            searches = Set.of("");
             return all(api, list(api, ROUTERS, ""), list(api, SERVICES, ""));
         }
         long now = System.nanoTime();
@@ -92,7 +97,23 @@ public final class TraefikLists {
                 list(api, "http/middlewares", ""),
                 known.oldRules());
         whole = before;
+        searches = providers.stream().map("@"::concat).collect(Collectors.toSet());
         return lists;
+    }
+
+    /** Whether its routers may be others than when it was read last. That takes one question, where reading takes four. */
+    public boolean mayHaveChanged(TraefikApi api, List<NodeSettings.Template> templates) {
+        try {
+            for (String search : searches) {
+                Parsed last = parsed.get(ROUTERS + search);
+                if (last == null || !last.pages().equals(api.pages(ROUTERS, search))) {
+                    return true;
+                }
+            }
+            return searches.isEmpty() || hasEditedFiles(templates, System.nanoTime());
+        } catch (IOException gone) {
+            return true;
+        }
     }
 
     private boolean hasEditedFiles(List<NodeSettings.Template> templates, long now) {

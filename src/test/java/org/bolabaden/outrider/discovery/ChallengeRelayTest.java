@@ -69,9 +69,9 @@ class ChallengeRelayTest {
                                 .formatted(directory))
                 .start()) {
             try (ChallengeRelay relay = new ChallengeRelay(vertx)) {
-                // The port after the API's is taken, and one node is dead.
+                // Its usual port is taken, and one node is dead.
                 int port = relay.open(
-                        new Endpoint("127.0.0.1", traefik.port("web") - 1),
+                        new Endpoint("127.0.0.1", traefik.port("web") - 10),
                         Stream.of(
                                         FreePorts.next(),
                                         traefik.port("web"),

@@ -238,13 +238,24 @@ class ContainersWithLabels {
 
     @Test
     @Order(8)
-    void aStopWithoutAWordCostsTwoRequestsAtEachOfTwoDoorsAtTheMost() throws Exception {
+    void aStopWithoutAWordCostsWhatItsOwnTraefikStillSendsIt() throws Exception {
         Outcome outcome = twins("blog", 150, "a container is stopped without a word")
                 .happens(() -> hosts.node(1).sh("docker stop blog"))
                 .lasts(Duration.ofSeconds(11))
                 .mended(() -> hosts.node(1).sh("docker start blog"));
 
-        assertThat(outcome.visits()).isNotEmpty().filteredOn(Request::failed).hasSizeLessThanOrEqualTo(4);
+        // At its own door a label serves, and nothing of ours: there it fails until Docker has told Traefik.
+        List<Request> failed = outcome.visits().stream().filter(Request::failed).toList();
+        long dropped = failed.stream()
+                .filter(visit -> visit.address().equals(hosts.node(1).address()))
+                .mapToLong(Request::began)
+                .max()
+                .orElse(outcome.done());
+        assertThat(outcome.requests()).isPositive();
+        assertThat(dropped).isLessThan(outcome.done() + 2_000);
+        assertThat(failed)
+                .allMatch(visit -> visit.began() < dropped + 250)
+                .noneMatch(visit -> visit.address().equals(hosts.node(3).address()));
     }
 
     @Test

@@ -197,4 +197,18 @@ class AtomicFileTest {
 
         assertThat(files()).containsExactlyInAnyOrder(file, others, users);
     }
+
+    @Test
+    void whatIsPreparedAsideIsNotSeenInTheDirectoryBeforeItIsCommitted(@TempDir Path watched) throws IOException {
+        Path file = watched.resolve("outrider.yaml");
+        AtomicFile.prepareAside(file);
+
+        try (AtomicFile.Pending pending = AtomicFile.prepare(file, new byte[] {'x'})) {
+            assertThat(watched.toFile().list()).containsExactly(".outrider");
+            pending.commit();
+        }
+
+        assertThat(file).hasContent("x");
+        assertThat(watched.resolve(".outrider")).isEmptyDirectory();
+    }
 }

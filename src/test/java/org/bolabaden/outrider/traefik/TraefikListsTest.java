@@ -50,7 +50,9 @@ class TraefikListsTest {
             traefik.awaitRouter("zz");
             traefik.put(routers("shop"));
             await().atMost(Duration.ofSeconds(30)).until(seen, List.of("shop@rest")::equals);
+            assertThat(lists.mayHaveChanged(api, templates)).isFalse();
             traefik.put(routers("blog"));
+            await().atMost(Duration.ofSeconds(30)).until(() -> lists.mayHaveChanged(api, templates));
             await().atMost(Duration.ofSeconds(30)).until(seen, List.of("blog@rest")::equals);
 
             traefik.write("mine.yaml", routers("mine"));
