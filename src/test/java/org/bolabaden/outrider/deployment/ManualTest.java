@@ -29,7 +29,8 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The manual is short, its links lead somewhere, and Outrider takes the files that it shows. */
 class ManualTest {
-    private static final int MOST_KILOBYTES = 180;
+    // 180, and ten for the pages on discovery and sites.
+    private static final int MOST_KILOBYTES = 190;
 
     private static final Map<String, JsonNode> SCHEMAS =
             SchemaPrinter.NAMES.stream().collect(Collectors.toMap(file -> file, ManualTest::schemaOf));
