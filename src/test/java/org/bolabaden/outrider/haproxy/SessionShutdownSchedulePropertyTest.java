@@ -19,7 +19,9 @@ import net.jqwik.api.constraints.LongRange;
 import org.bolabaden.outrider.haproxy.SessionShutdownSchedule.Look;
 import org.bolabaden.outrider.haproxy.SessionShutdownSchedule.Report;
 import org.bolabaden.outrider.registry.ServiceName;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 class SessionShutdownSchedulePropertyTest {
     private static final String POOL = "redis";
     private static final int SERVERS = 3;

@@ -18,12 +18,14 @@ import org.bolabaden.outrider.probe.FailureReason.Kind;
 import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.NodeSettings.HealthChecks;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The default settings on a simulated clock, at the real pace of checks: ten minutes take some milliseconds. */
+@Tag("slow")
 class FlapDampingSimulationTest {
     private static final Instant START = Instant.parse("2026-11-22T10:00:00Z");
     private static final double TIMEOUT = 0.5;

@@ -9,9 +9,11 @@ import java.security.PrivateKey;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Private keys as openssl and others write them. */
+@Tag("slow")
 class PrivateKeysTest {
     private static String pem(String kind, byte[] content) {
         return "-----BEGIN " + kind + "-----\n"

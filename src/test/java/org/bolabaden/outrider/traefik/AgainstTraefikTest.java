@@ -23,7 +23,10 @@ class AgainstTraefikTest {
 
     @BeforeAll
     static void start() {
-        traefik = TraefikProcess.traefik().throttle(Duration.ofMillis(10)).start();
+        traefik = TraefikProcess.traefik()
+                .oftenChanged()
+                .throttle(Duration.ofMillis(10))
+                .start();
     }
 
     @AfterAll

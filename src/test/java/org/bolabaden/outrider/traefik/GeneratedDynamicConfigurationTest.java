@@ -39,6 +39,7 @@ class GeneratedDynamicConfigurationTest {
         NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
         int accepted = 0;
         try (TraefikProcess traefik = TraefikProcess.traefik()
+                .oftenChanged()
                 .entryPoint("web")
                 .throttle(Duration.ofMillis(1))
                 .start()) {

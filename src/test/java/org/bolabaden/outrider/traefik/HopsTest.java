@@ -30,6 +30,7 @@ class HopsTest {
     void start() {
         for (int node = 0; node < NODES; node++) {
             nodes.add(TraefikProcess.traefik()
+                    .oftenChanged()
                     .settings(
                             "accessLog: {filePath: '%s', addInternals: true}%n".formatted(directory.resolve("passed")))
                     .start());

@@ -17,9 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Our shapes against Traefik's own reference and the schema that editors use, where they lie beside the checkout. */
+@Tag("slow")
 class ReferenceTest {
     private static final Pattern KEY = Pattern.compile("^( *(?:- )?)([A-Za-z0-9]+):(.*)$");
 

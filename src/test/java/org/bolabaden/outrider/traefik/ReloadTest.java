@@ -40,7 +40,7 @@ class ReloadTest {
         started.add(one);
         two = WebBackend.named("two");
         started.add(two);
-        traefik = TraefikProcess.traefik().start();
+        traefik = TraefikProcess.traefik().oftenChanged().start();
         started.add(traefik);
     }
 

@@ -45,7 +45,7 @@ class RoutingTest {
     }
 
     private TraefikProcess traefik() {
-        TraefikProcess process = TraefikProcess.traefik().start();
+        TraefikProcess process = TraefikProcess.traefik().oftenChanged().start();
         started.add(process);
         return process;
     }
@@ -314,6 +314,7 @@ class RoutingTest {
                 .until(() -> traefik.logged("error").stream().anyMatch(line -> line.contains("healthChek")));
         // Nothing of the provider moves any more, the user's own files included: a start with it would have no service.
         TraefikProcess fresh = TraefikProcess.traefik()
+                .oftenChanged()
                 .file("out.yaml", bad)
                 .file("mine.yaml", "http:\n  routers:\n    mine: {rule: Host(`mine`), service: noop@internal}\n")
                 .start();

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.process.FreePorts;
 import org.junit.jupiter.api.Assumptions;
 
@@ -47,6 +48,9 @@ public final class TraefikProcess implements AutoCloseable {
         ports = Map.copyOf(builder.ports);
         Files.createDirectory(provided());
         builder.files.forEach(this::write);
+        if (builder.oftenChanged) {
+            giveCertificate();
+        }
         Path settings = Files.writeString(directory.resolve("traefik.yaml"), settings(builder));
         ProcessBuilder command = new ProcessBuilder(program.toString(), "--configfile=" + settings)
                 .directory(directory.toFile())
@@ -92,6 +96,7 @@ public final class TraefikProcess implements AutoCloseable {
         private String more = "";
         private final Map<String, String> options = new LinkedHashMap<>();
         private boolean rest;
+        private boolean oftenChanged;
 
         private Builder() {}
 
@@ -108,6 +113,12 @@ public final class TraefikProcess implements AutoCloseable {
         /** Further keys of an entry point, such as {@code allowACMEByPass: true}. */
         public Builder options(String entryPoint, String keys) {
             options.put(entryPoint, ", " + keys);
+            return this;
+        }
+
+        /** With a default certificate: without one it makes an RSA key at each change, which is most of its work. */
+        public Builder oftenChanged() {
+            oftenChanged = true;
             return this;
         }
 
@@ -148,6 +159,14 @@ public final class TraefikProcess implements AutoCloseable {
                 throw new UncheckedIOException(failed);
             }
         }
+    }
+
+    private void giveCertificate() {
+        Pki.Issued own = new Pki(directory.resolve("authority")).issue("default");
+        write(
+                "default-certificate.yaml",
+                "tls: {stores: {default: {defaultCertificate: {certFile: %s, keyFile: %s}}}}"
+                        .formatted(own.certificate(), own.key()));
     }
 
     private String settings(Builder builder) {
