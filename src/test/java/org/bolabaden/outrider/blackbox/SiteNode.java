@@ -87,6 +87,12 @@ final class SiteNode implements AutoCloseable {
         return lint.err();
     }
 
+    /** Older Traefiks make another value of a server's URL. */
+    boolean hasCommonCookies() {
+        return traefik == null
+                || !traefik.api("version").path("Version").asText().matches("v?3\\.[0-3]\\..*");
+    }
+
     /** What a visitor gets, with the status behind it; over HTTPS unless the URL says otherwise. */
     String get(String url, String... options) {
         List<String> words = new ArrayList<>(List.of(

@@ -350,15 +350,17 @@ class SitesIT {
         String first = chat();
         String server = first.split(" ")[0];
         assertThat(Stream.generate(SitesIT::chat).limit(6)).containsOnly(first);
-        assertThat(Files.readString(node.sidecar.directory().resolve("cookies")))
-                .as("the same on each edge")
-                .contains(HexFormat.of()
-                        .formatHex(
-                                MessageDigest.getInstance("SHA-256")
-                                        .digest(("http://127.0.0.1:" + PORTS.get(server))
-                                                .getBytes(StandardCharsets.US_ASCII)),
-                                0,
-                                8));
+        if (node.hasCommonCookies()) {
+            assertThat(Files.readString(node.sidecar.directory().resolve("cookies")))
+                    .as("the same on each edge")
+                    .contains(HexFormat.of()
+                            .formatHex(
+                                    MessageDigest.getInstance("SHA-256")
+                                            .digest(("http://127.0.0.1:" + PORTS.get(server))
+                                                    .getBytes(StandardCharsets.US_ASCII)),
+                                    0,
+                                    8));
+        }
         HttpClient client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         try {

@@ -19,7 +19,9 @@ final class ProxyFileLines {
     private static final Pattern YAML_LINE = Pattern.compile(
             "(?:- )?(?:[A-Za-z0-9_-]+|\"(?:[^\"\\\\]|\\\\.)*\"|'(?:[^']|'')*'):(?: .*)?|- .+|#.*|[\\]}{\\[].*");
 
-    private final Set<String> haproxy = new HashSet<>();
+    // These are of sites, whose lines the templates get whole.
+    private final Set<String> haproxy =
+            new HashSet<>(Set.of("stick-table", "cookie", "compression", "userlist", "http-after-response"));
 
     ProxyFileLines() {
         for (String template : List.of("haproxy-http", "haproxy-tcp")) {
@@ -57,7 +59,10 @@ final class ProxyFileLines {
 
     private boolean isOurs(ProxyFile file, String bare) {
         return switch (file.proxy()) {
-            case HAPROXY -> haproxy.contains(bare.split("\\s", 2)[0]);
+            case HAPROXY ->
+                bare.startsWith("lua-load")
+                        ? bare.equals("lua-load outrider-auth.lua")
+                        : haproxy.contains(bare.split("\\s", 2)[0]);
             case TRAEFIK -> YAML_LINE.matcher(bare).matches();
         };
     }

@@ -45,10 +45,14 @@ class GeneratedConfigurationTest {
         int accepted = 0;
         int primaries = 0;
         int readPools = 0;
+        StringBuilder written = new StringBuilder();
         for (long seed = FROM; seed < FROM + COUNT; seed++) {
             Optional<Registry> registry = GeneratedRegistries.lintable(directory, seed, settings);
             if (registry.isPresent()) {
                 accepted++;
+                if (accepted <= 50) {
+                    written.append(GeneratedRegistries.yaml(seed));
+                }
                 primaries += count(registry.get(), service -> service.primary().isPresent());
                 readPools += count(registry.get(), service -> service.readsOf().isPresent());
                 render(registry.get(), seed, settings);
@@ -56,6 +60,7 @@ class GeneratedConfigurationTest {
             }
         }
         assertThat(accepted).isGreaterThan(COUNT * 9 / 10);
+        assertThat(GeneratedRegistries.keysOfSites()).allMatch(key -> written.indexOf("    " + key + ": ") >= 0);
         assertThat(primaries).isGreaterThan(COUNT / 5);
         assertThat(readPools).isGreaterThan(COUNT / 10);
     }

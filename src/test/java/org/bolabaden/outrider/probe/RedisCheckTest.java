@@ -70,7 +70,7 @@ class RedisCheckTest {
     @Test
     void aReplicaPassesWhileItsLinkIsUp() throws Exception {
         try (TestingRedis primary = new TestingRedis(directory);
-                TestingRedis replica = new TestingRedis(directory, "--replicaof", "127.0.0.1 " + primary.port())) {
+                TestingRedis replica = new TestingRedis(directory, "--replicaof", "127.0.0.1", "" + primary.port())) {
             await().until(() -> outcome(replica.port(), Role.REPLICA).equals("passed"));
             Backends fresh = asking(
                     replica.port(), Optional.of(Role.REPLICA), Optional.of(Duration.ofMinutes(1)), Optional.empty());
@@ -90,7 +90,7 @@ class RedisCheckTest {
     void aReplicaThatHasHeardNothingForTooLongFails() throws Exception {
         // The primary pings its replicas seldom enough for a second to pass.
         try (TestingRedis primary = new TestingRedis(directory, "--repl-ping-replica-period", "3600");
-                TestingRedis replica = new TestingRedis(directory, "--replicaof", "127.0.0.1 " + primary.port())) {
+                TestingRedis replica = new TestingRedis(directory, "--replicaof", "127.0.0.1", "" + primary.port())) {
             await().until(() -> outcome(replica.port(), Role.REPLICA).equals("passed"));
             Backends soon =
                     asking(replica.port(), Optional.empty(), Optional.of(Duration.ofSeconds(1)), Optional.empty());

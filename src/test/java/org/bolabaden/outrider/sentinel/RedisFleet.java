@@ -2,6 +2,7 @@ package org.bolabaden.outrider.sentinel;
 
 import static org.awaitility.Awaitility.await;
 
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -137,7 +138,12 @@ public final class RedisFleet implements AutoCloseable {
                         && seen.get("port").equals("" + port)
                         && seen.get("num-slaves").equals("" + (redis.size() - 1))
                         && seen.get("num-other-sentinels").equals("" + (sentinels.size() - 1)));
-        return agreed && redis.stream().allMatch(one -> one.port() == port ? leads(one) : follows(one, port));
+        try {
+            return agreed && redis.stream().allMatch(one -> one.port() == port ? leads(one) : follows(one, port));
+        } catch (UncheckedIOException hungUp) {
+            // As on everybody, when its role changes.
+            return false;
+        }
     }
 
     private static boolean leads(RedisProcess one) {

@@ -28,11 +28,8 @@ final class CheckTlsSchema {
 
     static final Schema<CheckTls> FORM = new EitherSchema<>(
             Scalars.truth("a switch for TLS").map(wanted -> wanted ? CheckTls.ON : CheckTls.OFF), IN_FULL);
-    static final Key<CheckTls> TLS = Key.optional(
-            "tls",
-            FORM,
-            "Use TLS, and how. Default: http as the traffic does, tcp and redis without. Certificates are always"
-                    + " verified.");
+    static final Key<CheckTls> TLS =
+            Key.optional("tls", FORM, "Use TLS, and how. Default: http as the traffic does, tcp and redis without.");
 
     private CheckTlsSchema() {}
 

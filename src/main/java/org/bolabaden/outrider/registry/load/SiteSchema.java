@@ -45,7 +45,7 @@ final class SiteSchema {
             "paths",
             new ListSchema<>(
                     Scalars.matching(
-                                    "a path",
+                                    "a request path",
                                     "a path such as /api, which takes all below it too, of letters, digits and . _ ~ @ : = + -",
                                     PATH)
                             .map(path -> path.replaceFirst("/$", "")),

@@ -31,7 +31,7 @@ public final class CommonMistakes {
             return copied;
         }
         if (WILDCARD.matcher(text).matches()) {
-            return "there are no wildcards: write each name, or the further ones as aliases of the first";
+            return "patterns are for the hosts of a service: write one name here";
         }
         return COMMENT.matcher(text).matches() ? "a comment begins with a space and #" : "";
     }

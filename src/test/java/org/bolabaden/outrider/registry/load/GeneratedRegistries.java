@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.drain.Drains;
 import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.plan.Plan;
@@ -23,6 +25,7 @@ import org.bolabaden.outrider.registry.PoolRules;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.sentinel.Epoch;
 import org.bolabaden.outrider.sentinel.Primary;
 
@@ -35,6 +38,13 @@ public final class GeneratedRegistries {
     public static final String NODE = "node1.example.org";
 
     private GeneratedRegistries() {}
+
+    /** All that services can ask of the edge. */
+    public static List<String> keysOfSites() {
+        return Stream.concat(SiteSchema.OF_HTTP.stream(), SiteSchema.OF_TCP.stream())
+                .map(Key::name)
+                .toList();
+    }
 
     /** The YAML of a seed: the same each time. */
     public static String yaml(long seed) {

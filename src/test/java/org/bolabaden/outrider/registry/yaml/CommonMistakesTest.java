@@ -152,10 +152,10 @@ class CommonMistakesTest {
     }
 
     @Test
-    void aWildcardIsToldToBeEachName() {
-        assertThat(mistake("    backends: [node1:80]", "  '*.example.org': {backends: [node1:80]}"))
+    void aPatternWhereOneHostIsMeantIsToldToBeOneName() {
+        assertThat(mistake("    backends: [node1:80]", "    check: {host: '*.example.org'}"))
                 .startsWith("services.yaml:5:")
-                .endsWith("there are no wildcards: write each name, or the further ones as aliases of the first");
+                .endsWith("patterns are for the hosts of a service: write one name here");
     }
 
     @Test
