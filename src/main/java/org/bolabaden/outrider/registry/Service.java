@@ -130,10 +130,10 @@ public record Service(
     /** Whether that is its name or a host of which it has all paths; case does not matter. */
     public boolean isCalled(String text) {
         return name.value().equalsIgnoreCase(text)
+                || (site.reach().paths().isEmpty() && aliases.stream().anyMatch(text::equalsIgnoreCase))
                 || (section == Section.HTTP
                         && site.reach().paths().isEmpty()
-                        && Stream.concat(aliases.stream(), site.reach().hosts().stream())
-                                .anyMatch(text::equalsIgnoreCase));
+                        && site.reach().hosts().stream().anyMatch(text::equalsIgnoreCase));
     }
 
     /** Whether one of the backends runs on this node: then that one serves while healthy, and peers are the fallback. */
