@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.bolabaden.outrider.process.ThreadTime;
 
 /**
  * What one rendering has taken of its {@link RenderLimits}.
@@ -22,17 +23,25 @@ final class RenderBudget {
     private static final int DEEPEST = 32;
 
     private final RenderLimits limits;
-    private final long start = System.nanoTime();
+    private final long start = ThreadTime.nanos();
+    private long nextLook;
     private long held;
     private int depth;
 
     RenderBudget(RenderLimits limits) {
         this.limits = limits;
+        this.nextLook = System.nanoTime() + limits.time().toNanos();
     }
 
     /** One more step at this place. */
     void step(Origin at) {
-        if (System.nanoTime() - start > limits.time().toNanos()) {
+        if (System.nanoTime() - nextLook < 0) {
+            return;
+        }
+        // The clock is cheap to ask, and never behind the thread's own time.
+        long left = limits.time().toNanos() - (ThreadTime.nanos() - start);
+        nextLook = System.nanoTime() + left;
+        if (left <= 0) {
             throw new RunawayException(
                     at, "rendering takes longer than " + limits.seconds() + ", the most it may; does a loop run away?");
         }

@@ -7,7 +7,7 @@ import java.time.Duration;
  * executable has a heap of 96 MiB, which a text is held in about twice.
  *
  * @param bytes of the rendered text in UTF-8
- * @param time from the first expression to the last
+ * @param time of a processor, from the first expression to the last
  */
 record RenderLimits(long bytes, Duration time) {
     /** 16 MiB, room for more than 100,000 lines of servers; 10 s, in which the event and the other outputs can still wait. */

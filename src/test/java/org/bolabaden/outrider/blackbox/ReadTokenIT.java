@@ -200,7 +200,9 @@ class ReadTokenIT {
             Page page = window.page();
             shows(page.locator("#live"), "Live");
             shows(page.locator("#events"), "started");
-            assertThat(new ArrayList<>(window.complaints())).isEmpty();
+            assertThat(new ArrayList<>(window.complaints()))
+                    .as(() -> "it logged " + sidecar.errors())
+                    .isEmpty();
             page.evaluate("() => { import('/page/sidecar.js').then((module) => module.change('POST', 'api/v1/reload'))"
                     + ".then((done) => (window.done = done)); }");
             shows(page.locator("#token"), "Token needed");

@@ -128,6 +128,13 @@ class RenderedTraefikIT {
         }
         awaitAnswerers("site.example.org", "peer");
 
+        // The peer answered alone before, too: Traefik has the file with the held one a moment later.
+        await().atMost(Sidecar.PATIENCE)
+                .until(() -> traefik.live("services", "site.example.org:peers")
+                        .filter(pool -> pool.path("loadBalancer").has("passiveHealthCheck"))
+                        .isPresent());
+        awaitAnswerers("site.example.org", "peer");
+
         peer.kill();
 
         assertThat(visitors("site.example.org").answerers(30)).containsExactly("local");

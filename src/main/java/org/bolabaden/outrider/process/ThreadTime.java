@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.process;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** How long the calling thread has had a processor: unlike the clock, it does not run on while the machine is busy with others. */
+public final class ThreadTime {
+    private static final long NANOS_PER_TICK = 10_000_000;
+    // Counted from the field after the thread's name.
+    private static final int USER = 11;
+    private static final int SYSTEM = 12;
+
+    private ThreadTime() {}
+
+    /** In steps of 10 ms, to be compared with an earlier one of the same thread; by the clock where the system does not tell. */
+    public static long nanos() {
+        if (Thread.currentThread().isVirtual()) {
+            return System.nanoTime();
+        }
+        try {
+            String line = Files.readString(Path.of("/proc/thread-self/stat"), StandardCharsets.ISO_8859_1);
+            String[] fields = line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
+            return (Long.parseLong(fields[USER]) + Long.parseLong(fields[SYSTEM])) * NANOS_PER_TICK;
+        } catch (IOException silent) {
+            return System.nanoTime();
+        }
+    }
+}
