@@ -74,7 +74,7 @@ def write_configuration(
     flap: str = "off",
 ) -> int:
     """Writes services.yaml and watcher.yaml; returns the port of the HTTP interface."""
-    os.makedirs(os.path.join(directory, "state"))
+    os.makedirs(os.path.join(directory, "state"), exist_ok=True)
     with open(os.path.join(directory, "services.yaml"), "w") as file:
         file.write("version: 1\n" + "".join(_section(kind, groups, expect) for kind in ("http", "tcp")))
     port = free_port()

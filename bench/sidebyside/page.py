@@ -1,6 +1,8 @@
 """The status page with many backends: how heavy it is, how soon it is there, and how soon it shows a verdict."""
 
 import calendar
+import datetime
+import gzip
 import json
 import os
 import time
@@ -12,8 +14,8 @@ from .processes import await_that
 SERVICES, NODES = 200, 5
 VICTIMS = 5
 HOW = (
-    f"{SERVICES * NODES:,} HTTP backends of {SERVICES} services on {NODES} nodes; headless Chromium, nothing cached, loopback, on the machine "
-    "that checks them too. Weight is HTML, style sheet, scripts and icon; the data come with what the last 30 checks took. Rows: until the "
+    f"{SERVICES * NODES:,} HTTP backends of {SERVICES} services on {NODES} nodes, with a year of history; headless Chromium, nothing cached, loopback, on the machine "
+    "that checks them too. Weight is HTML, style sheet, scripts and icon. Rows: until the "
     "frame after the first row is in the document. Shown: from the time of the event of a verdict to its cell's change in the document; "
     f"{VICTIMS} backends are killed and started again."
 )
@@ -58,6 +60,7 @@ def _measure(directory: str, artefact: str, loads: int, rounds: int) -> list[str
         nodes = [farm.Address(address.host, nginx.port) for address in nginx.addresses(NODES)]
         groups = [farm.Group(f"http{i}.bench", "http", nodes) for i in range(SERVICES - 1)]
         groups.append(farm.Group("victims.bench", "http", [victim.address for victim in victims]))
+        _a_year(directory + "-outrider/state/history", groups)
         with outrider.outrider(artefact, directory + "-outrider", groups) as (process, api):
             await_that("all are up", lambda: '"status":"unverified"' not in api.get("/api/v1/page"), 30, process)
             loaded = [_load(open_tab, api.port) for _ in range(loads)]
@@ -72,6 +75,19 @@ def _measure(directory: str, artefact: str, loads: int, rounds: int) -> list[str
         _two([one["rows"] for one in loaded]),
         _two(shown),
     ]
+
+
+def _a_year(directory: str, groups: list[farm.Group]) -> None:
+    """Uptime of each day, and twenty incidents on it, as Outrider keeps them."""
+    os.makedirs(directory)
+    with open(os.path.join(directory, "incidents.jsonl"), "w") as incidents:
+        for ago in range(365, 0, -1):
+            day = datetime.date.today() - datetime.timedelta(days=ago)
+            with gzip.open(os.path.join(directory, f"{day}.gz"), "wt") as uptime:
+                uptime.writelines(f"service:{group.name} 86400 {ago * i % 97}\n" for i, group in enumerate(groups))
+            for group in groups[:20]:
+                what = {"kind": "service", "subject": group.name, "condition": "down", "text": f"{group.name} is down", "services": [group.name]}
+                print(json.dumps({**what, "began": f"{day}T03:00:00Z", "ended": f"{day}T03:01:00Z"}), file=incidents)
 
 
 def _two(values: list[float]) -> str:

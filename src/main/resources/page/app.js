@@ -2,17 +2,19 @@
 //
 // An event says that something happened, not what is now: what it concerns is fetched, events that come close together at
 // once, and a second time a moment later, because a plan follows its verdict by some milliseconds. Beside that everything
-// is fetched every ten seconds.
+// is fetched every ten seconds, and the verdict every two: what other nodes tell comes without an event.
+import { markUnseen } from "./condition.js";
 import { attribute, text } from "./dom.js";
 import * as details from "./details.js";
 import * as drains from "./drains.js";
 import * as events from "./events.js";
 import * as files from "./files.js";
 import * as matrix from "./matrix.js";
-import { learn } from "./names.js";
+import { learn, short } from "./names.js";
 import * as nodes from "./nodes.js";
+import * as past from "./past.js";
 import * as primaries from "./primaries.js";
-import { ask, follow, offers, Refusal } from "./sidecar.js";
+import { ask, follow, Refusal } from "./sidecar.js";
 import * as summary from "./summary.js";
 import { clock, sidecarTime } from "./times.js";
 
@@ -25,7 +27,8 @@ const LOGIN = new Set([401, 429]);
 // More services than that are as much as all of them.
 const NAMED = 20;
 
-const known = { page: null, drains: [], peers: null, paths: new Set(), lastSeen: null };
+const known = { page: null, drains: [], peers: [], lastSeen: null };
+const open = (about) => details.open(known, about);
 let wanted = new Set();
 let all = false;
 let timer = 0;
@@ -58,7 +61,7 @@ async function fetchWanted() {
   all = false;
   try {
     const query = names.map((name) => `service=${encodeURIComponent(name)}`).join("&");
-    take(await ask(query ? `api/v1/page?${query}` : "api/v1/page?latency=true"), names);
+    take(await ask(query ? `api/v1/page?${query}` : "api/v1/page"), names);
     here();
   } catch (failed) {
     away(failed instanceof Refusal && LOGIN.has(failed.status));
@@ -75,29 +78,23 @@ function take(page, names) {
     return;
   }
   sidecarTime(page.now);
-  const before = new Map((known.page?.services ?? []).map((service) => [service.name, service]));
-  for (const service of page.services) keepLatency(service, before.get(service.name));
+  const first = known.page === null;
   if (names.length > 0) {
     const came = new Map(page.services.map((service) => [service.name, service]));
     const gone = new Set(names.filter((name) => !came.has(name)));
     page.services = known.page.services.filter((service) => !gone.has(service.name)).map((service) => came.get(service.name) ?? service);
   }
-  known.page = page;
+  known.page = markUnseen(page);
   learn(page.nodes);
   show();
-}
-
-function keepLatency(service, before) {
-  if (!before) return;
-  const had = new Map(before.backends.map((cell) => [cell.backend, cell.latency]));
-  for (const cell of service.backends) cell.latency ??= had.get(cell.backend);
+  if (first) details.resume(known);
 }
 
 function show() {
   const { page } = known;
   summary.render(page);
-  matrix.render(page);
-  nodes.render(known);
+  nodes.render(known, open);
+  matrix.render(known);
   files.render(page, events.remembered());
   primaries.render(page);
   drains.render(known, changed);
@@ -111,17 +108,24 @@ function changed() {
   fetchFurther();
 }
 
-/** What the API of this sidecar may have besides. */
+/** What the first paint does not wait for. */
 async function fetchFurther() {
   if (!known.page) return;
   try {
-    if (known.paths.size === 0) known.paths = await offers();
-    if (drains.offered(known)) known.drains = await ask("api/v1/drains");
-    if (known.paths.has("/api/v1/peers")) known.peers = await ask("api/v1/peers");
+    let incidents;
+    [known.drains, known.peers, incidents] = await Promise.all(["drains", "peers", "incidents?limit=8"].map((path) => ask(`api/v1/${path}`)));
+    past.render(incidents);
     show();
   } catch {
     // Said by what fetches the page's own data; these come with the next round.
   }
+}
+
+async function watchVerdict() {
+  if (!known.page || document.hidden) return;
+  const said = (overview) => overview && [overview.headline, ...overview.causes.map((cause) => cause.title)].join();
+  if (said(await ask("api/v1/overview").catch(() => null)) !== said(known.page.overview)) changed();
+  else if (known.drains.length > 0) fetchFurther();
 }
 
 function here() {
@@ -139,7 +143,9 @@ function away(login) {
   const since = known.lastSeen === null ? "" : ` Last seen at ${clock(known.lastSeen)}; the page shows that state.`;
   text(banner, login
     ? `The sidecar needs a login.${since} Reload this page, and enter any user name, and the token in api.read_token_file as the password.`
-    : `The sidecar does not answer.${since} HAProxy and Traefik go on with the last state. Trying again.`);
+    : `The sidecar does not answer.${since} If Outrider alone has stopped, the proxies go on; if its host is down, so are they. The page of another node tells which.`);
+  const node = short(known.page?.node ?? location.hostname);
+  summary.verdict("unknown", login ? "A login is needed" : `${node} does not answer`, node);
   banner.hidden = false;
   document.body.classList.toggle("stale", known.lastSeen !== null);
   const live = document.getElementById("live");
@@ -167,7 +173,8 @@ async function rememberEvents() {
   }
 }
 
-matrix.begin((service, backend) => details.open(known, service, backend));
+summary.begin(open);
+matrix.begin(open);
 details.begin(changed);
 all = true;
 await fetchWanted();
@@ -177,6 +184,7 @@ follow(happened, () => {
 }, () => want(null));
 await rememberEvents();
 await fetchFurther();
+setInterval(watchVerdict, RETRY_MS);
 setInterval(() => {
   want(null);
   fetchFurther();

@@ -1,7 +1,16 @@
-// What a backend and a service are, in words. The one place that says what is trouble.
+// What a backend and a service are, in words.
 
 /** A sign, a word and a kind (which the style sheet colours): the three always come together, so that no colour speaks alone. */
-const CONDITIONS = {
+export const CONDITIONS = {
+  down: { sign: "✕", word: "down", kind: "bad", trouble: 3 },
+  trouble: { sign: "!", word: "trouble", kind: "warn", trouble: 2 },
+  unknown: { sign: "?", word: "unknown", kind: "idle", trouble: 1 },
+  planned: { sign: "▽", word: "planned", kind: "info", trouble: 1 },
+  well: { sign: "✓", word: "up", kind: "good", trouble: 0 },
+};
+
+const OF_BACKEND = {
+  stopped: { sign: "▽", word: "stopped", kind: "info", trouble: 1 },
   serves: { sign: "●", word: "serves", kind: "good", trouble: 0 },
   standby: { sign: "○", word: "standby", kind: "idle", trouble: 0 },
   unused: { sign: "–", word: "not used", kind: "idle", trouble: 0 },
@@ -15,31 +24,36 @@ const CONDITIONS = {
   downServes: { sign: "!", word: "down, serves", kind: "bad", trouble: 2 },
 };
 
+/** Marks the backends of which a node that is cut off knows nothing new. Returns the page. */
+export function markUnseen(page) {
+  for (const service of page.services) for (const cell of service.backends) cell.unseen = page.node_conditions[cell.node] === "unknown";
+  return page;
+}
+
 /** The condition of one backend. */
 export function condition(cell) {
-  if (cell.state === "drain") return CONDITIONS.drained;
-  if (cell.out && cell.status === "up") return CONDITIONS.out;
+  if (cell.unseen) return CONDITIONS.unknown;
+  if (cell.planned && cell.status === "down") return OF_BACKEND.stopped;
+  if (cell.state === "drain") return OF_BACKEND.drained;
+  if (cell.out && cell.status === "up") return OF_BACKEND.out;
   switch (cell.status) {
     case "down":
-      return cell.serving ? CONDITIONS.downServes : CONDITIONS.down;
+      return cell.serving ? OF_BACKEND.downServes : OF_BACKEND.down;
     case "held":
-      return cell.serving ? CONDITIONS.heldServes : CONDITIONS.held;
+      return cell.serving ? OF_BACKEND.heldServes : OF_BACKEND.held;
     case "absent":
-      return CONDITIONS.absent;
+      return OF_BACKEND.absent;
     case "unverified":
-      return CONDITIONS.checking;
+      return OF_BACKEND.checking;
     default:
-      if (cell.serving) return CONDITIONS.serves;
-      return cell.state === "ready" && cell.fallback ? CONDITIONS.standby : CONDITIONS.unused;
+      if (cell.serving) return OF_BACKEND.serves;
+      return cell.state === "ready" && cell.fallback ? OF_BACKEND.standby : OF_BACKEND.unused;
   }
 }
 
 /** How much is wrong with a service: 3 nobody serves it, 2 a backend is down, 1 something is out of the ordinary, 0 nothing. */
 export function trouble(service) {
-  if (!service.backends.some((cell) => cell.serving)) return 3;
-  const worst = Math.max(0, ...service.backends.map((cell) => condition(cell).trouble));
-  if (service.muted) return Math.min(worst, 1);
-  return service.panic ? 3 : worst;
+  return Math.max(CONDITIONS[service.condition].trouble, ...service.backends.map((cell) => condition(cell).trouble));
 }
 
 const FAULTS = {
@@ -52,9 +66,3 @@ export const fault = (reason) => FAULTS[reason] ?? reason.replace(/^status:/, "a
 
 /** Whether a backend is up: by our own checks, and for its proxy. */
 export const isUp = (cell) => cell.status === "up" && !cell.out;
-
-/** The last check that passed, in milliseconds; null: none of those that are known. */
-export function lastLatency(cell) {
-  const passed = (cell.latency ?? []).filter((micros) => micros >= 0);
-  return passed.length > 0 ? passed.at(-1) / 1000 : null;
-}

@@ -1,11 +1,14 @@
-// The sheet that explains a backend or a service: why, since when, what its checks saw, and what can be done.
-import { condition, fault } from "./condition.js";
-import { el } from "./dom.js";
+// The sheet that explains a backend, a service or a node: why, since when, what its checks saw, and what can be done.
+import { asked, remember } from "./address.js";
+import { condition, CONDITIONS, fault, markUnseen } from "./condition.js";
+import { el, facts } from "./dom.js";
 import { offer } from "./drains.js";
 import { line } from "./events.js";
+import * as nodes from "./nodes.js";
+import { history } from "./past.js";
 import { ask } from "./sidecar.js";
 import { draw, sparkline } from "./sparkline.js";
-import { milliseconds, time } from "./times.js";
+import { local, milliseconds, time } from "./times.js";
 
 const EVENTS = 12;
 
@@ -21,13 +24,24 @@ export function begin(onDone) {
   dialog.querySelector(".close").addEventListener("click", () => dialog.close());
   // A click beside the sheet hits the dialog itself.
   dialog.addEventListener("click", (event) => event.target === dialog && dialog.close());
-  dialog.addEventListener("close", () => (subject = null));
+  dialog.addEventListener("close", () => {
+    // The event comes a moment later, when another sheet may be open.
+    if (dialog.open) return;
+    subject = null;
+    remember({ service: null, backend: null, node: null });
+  });
 }
 
-/** Explains a backend, or with null as the backend its service. */
-export function open(known, service, backend) {
-  subject = { service, backend };
-  dialog.querySelector("h2").textContent = backend ? `${service}: ${backend}` : service;
+/** Opens what the address names, if it does. */
+export function resume(known) {
+  if (asked("service") || asked("node")) open(known, { service: asked("service"), backend: asked("backend"), node: asked("node") });
+}
+
+/** Explains a backend of a service, or else the service, or else the node. */
+export function open(known, { service, backend, node }) {
+  subject = { service, backend, node: service ? null : node };
+  remember(subject);
+  dialog.querySelector("h2").textContent = backend ? `${service}: ${backend}` : service ?? node;
   body.replaceChildren(el("p", {}, "Loading"));
   acts.replaceChildren();
   if (!dialog.open) dialog.showModal();
@@ -39,18 +53,39 @@ export async function refresh(known) {
   const about = subject;
   if (!about) return;
   try {
-    const [service, recent] = await Promise.all([
-      ask(`api/v1/services/${encodeURIComponent(about.service)}`),
-      ask("api/v1/events?limit=1000"),
-    ]);
+    const { parts, drainable } = await (about.node ? nodeSheet : serviceSheet)(known, about);
     if (subject !== about) return;
-    const backend = service.backends.find((one) => one.backend === about.backend);
-    const own = recent.filter((event) => event.service === about.service && (!about.backend || event.backend === about.backend));
-    body.replaceChildren(...(about.backend ? ofBackend(known, backend) : ofService(service)), ...happened(own));
-    offer(known, targets(service, backend), acts, done);
+    const stops = () => [...body.querySelectorAll("a, button")];
+    const focused = stops().indexOf(document.activeElement);
+    body.replaceChildren(...parts);
+    stops()[focused]?.focus({ preventScroll: true });
+    offer(known, drainable, acts, done);
   } catch (refused) {
     if (subject === about) body.replaceChildren(el("p", { "data-kind": "bad" }, refused.status ? refused.message : "The sidecar does not answer."));
   }
+}
+
+async function past(name, among) {
+  const about = `about=${encodeURIComponent(name)}`;
+  const [uptime, incidents] = await Promise.all([ask(`api/v1/uptime?${about}`), ask(`api/v1/incidents?${about}&limit=${EVENTS}`)]);
+  return history(uptime[among][name], incidents);
+}
+
+async function nodeSheet(known, { node }) {
+  const earlier = await past(node, "nodes");
+  return { parts: [...nodes.sheet(known, node), ...earlier], drainable: [{ kind: "node", target: node, label: `everything on ${node}` }] };
+}
+
+async function serviceSheet(known, about) {
+  const service = await ask(`api/v1/services/${encodeURIComponent(about.service)}`);
+  const [page, recent, earlier] = await Promise.all([
+    ask(`api/v1/page?latency=true&service=${encodeURIComponent(service.name)}`), ask("api/v1/events?limit=1000"), about.backend ? [] : past(service.name, "services"),
+  ]);
+  const [row] = markUnseen(page).services;
+  const backend = service.backends.find((one) => one.backend === about.backend);
+  const own = recent.filter((event) => event.service === service.name && (!about.backend || event.backend === about.backend));
+  const now = about.backend ? ofBackend(row, backend) : ofService(known, row, service);
+  return { parts: [...now, ...earlier, ...happened(own)], drainable: targets(service, backend) };
 }
 
 function targets(service, backend) {
@@ -61,25 +96,22 @@ function targets(service, backend) {
   ].filter(Boolean);
 }
 
-function facts(...entries) {
-  const rows = entries.filter((entry) => entry && entry[1] !== undefined && entry[1] !== null && entry[1] !== "");
-  return el("dl", {}, rows.flatMap(([name, ...value]) => [el("dt", {}, name), el("dd", {}, value)]));
-}
+const cellOf = (row, backend) => row.backends.find((one) => one.backend === backend.backend) ?? backend;
 
-function ofBackend(known, backend) {
+function ofBackend(row, backend) {
   if (!backend) return [el("p", {}, "This backend is no longer in the registry.")];
-  const cell = known.page.services.find((one) => one.name === backend.service)?.backends.find((one) => one.backend === backend.backend) ?? backend;
+  const cell = cellOf(row, backend);
   const now = condition(cell);
   return [
     el("p", { class: "state", "data-kind": now.kind }, `${now.sign} ${now.word}`, backend.state === "ready" ? `, weight ${backend.weight} of ${backend.full_weight}` : `, ${backend.state} in HAProxy`),
     facts(
       backend.out && ["The proxy", backend.out.reason],
-      ["Why", backend.plan_reason],
-      ["Health", `${backend.status}: ${backend.reason}`],
+      ["Why", local(backend.plan_reason)],
+      ["Health", `${backend.status}: ${local(backend.reason)}`],
       backend.since && ["Since", time(backend.since, true)],
       ["Node", backend.local ? `${backend.node} (this node)` : backend.node],
       ["Reached at", backend.url ?? backend.address],
-      backend.muted && ["Events muted", backend.muted]),
+      backend.muted && ["Events muted", local(backend.muted)]),
     el("h3", {}, "Checks"),
     course(cell),
     checks(backend),
@@ -116,11 +148,15 @@ function evidence(found, penalty) {
     found.held_down_since && ["Held since", time(found.held_down_since, true)]);
 }
 
-function ofService(service) {
+function ofService(known, row, service) {
   const serving = service.serving.length > 0 ? service.serving.join(", ") : "nobody";
-  const { primary, discovered } = service;
+  const { primary, discovered, traffic } = service;
+  const is = CONDITIONS[row.condition];
   return [
+    el("p", { class: "state", "data-kind": is.kind }, `${is.sign} ${is.word}`),
     facts(
+      row.url && ["Site", el("a", { href: row.url, target: "_blank", rel: "noreferrer" }, row.url)],
+      traffic && ["Last minute", `${traffic.requests} requests, ${traffic.errors} failed; ${traffic.sessions} sessions open`],
       ["Serves now", serving],
       ["Up", `${service.healthy} of ${service.total}`],
       ["Reached by", service.port ? `port ${service.port}` : [service.name, ...service.aliases].join(", ")],
@@ -128,12 +164,14 @@ function ofService(service) {
       discovered && ["Found by labels", `${discovered.rule} on ${discovered.nodes.join(", ")}, since `, time(discovered.since, true)],
       discovered?.apart.length > 0 && ["Another application", `on ${discovered.apart.join(", ")}, under the same rule`],
       service.panic && ["Panic", service.panic],
-      service.muted && ["Events muted", service.muted],
+      service.muted && ["Events muted", local(service.muted)],
       primary && ["Primary", `${primary.backend ?? primary.state}: ${primary.proof}`]),
     el("h3", {}, "Backends"),
     el("ul", { class: "plain" }, service.backends.map((backend) => {
-      const now = condition({ ...backend, fallback: backend.role === "fallback" });
-      return el("li", {}, el("span", { "data-kind": now.kind }, `${now.sign} ${now.word}`), ` ${backend.backend} on ${backend.node}: ${backend.out?.reason ?? backend.plan_reason}`);
+      const now = condition(cellOf(row, backend));
+      return el("li", {}, el("span", { "data-kind": now.kind }, `${now.sign} ${now.word} `),
+        el("button", { type: "button", class: "link", onclick: () => open(known, { service: service.name, backend: backend.backend }) }, backend.backend),
+        ` on ${backend.node}: ${local(backend.out?.reason ?? backend.plan_reason)}`);
     })),
   ];
 }

@@ -12,6 +12,12 @@ export function el(name, properties = {}, ...children) {
   return made;
 }
 
+/** A list of names, each with what follows it; one without a value is left out. */
+export function facts(...entries) {
+  const rows = entries.filter((entry) => entry && entry[1] !== undefined && entry[1] !== null && entry[1] !== "");
+  return el("dl", {}, rows.flatMap(([name, ...value]) => [el("dt", {}, name), el("dd", {}, value)]));
+}
+
 /** Writes a text where it differs: what is equal costs no layout. */
 export function text(element, value) {
   if (element.textContent !== value) element.textContent = value;

@@ -7,9 +7,6 @@ const LASTING = [["", "until you end it"], ["10m", "10 minutes"], ["30m", "30 mi
 
 const section = document.getElementById("drains");
 
-/** Whether this sidecar can drain. */
-export const offered = (known) => known.paths.has("/api/v1/drains");
-
 // The kind says which is meant where a node and a service have the same name.
 const path = ({ target, kind }) => `api/v1/drains/${target.split("/").map(encodeURIComponent).join("/")}?kind=${kind}`;
 const key = ({ target, kind }) => `${kind} ${target}`;
@@ -27,12 +24,17 @@ export function render(known, changed) {
 // A long name breaks after its service.
 const breakable = (target) => target.split("/").flatMap((part, i) => (i === 0 ? [part] : ["/", el("wbr"), part]));
 
+/** How far it is, on all nodes that tell, and when it ends: each after a comma. */
+export function progress(drain) {
+  const told = [drain, ...drain.peers.filter((peer) => peer.up)].filter((one) => one.sessions !== undefined);
+  const sessions = told.reduce((sum, one) => sum + one.sessions, 0);
+  return (told.length > 0 ? `, ${sessions} ${sessions === 1 ? "session" : "sessions"} left` : "") + (drain.until ? `, ends ${clock(drain.until)}` : "");
+}
+
 function about(drain) {
-  const until = drain.until ? ` until ${clock(drain.until)}` : "";
-  const left = drain.sessions === undefined ? "" : `, ${drain.sessions} ${drain.sessions === 1 ? "session" : "sessions"} left`;
   // Where nobody else can, who is drained serves on.
   const on = drain.serving?.length > 0 ? `, ! still gets sessions: ${drain.serving.join(", ")}` : "";
-  return `since ${clock(drain.since)}${until}${left}${on}${drain.reason ? `: ${drain.reason}` : ""}`;
+  return `since ${clock(drain.since)}${progress(drain)}${on}${drain.reason ? `: ${drain.reason}` : ""}`;
 }
 
 function ending(drain, said, done) {
@@ -66,7 +68,6 @@ async function perform(made, said, act, done) {
  * @param done called after a change
  */
 export function offer(known, targets, parent, done) {
-  if (!offered(known)) return;
   const drained = known.drains.filter((drain) => targets.some((one) => key(one) === key(drain)));
   // Not the sessions that are left: a form in which somebody types stays.
   const offers = JSON.stringify([targets, drained.map(key), drained.map((drain) => drain.since)]);

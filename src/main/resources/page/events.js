@@ -1,6 +1,6 @@
 // What happened, the newest first; and said aloud, to whom a screen is read.
 import { el } from "./dom.js";
-import { time } from "./times.js";
+import { local, time } from "./times.js";
 
 const REMEMBERED = 1000;
 const STEP = 15;
@@ -41,12 +41,12 @@ export function add(event) {
 }
 
 /** One as an item of a list. */
-export function line(event, withSubject = true) {
-  const subject = [event.service, event.backend].filter(Boolean).join(" ");
+export function line(event, withService = true) {
+  const subject = [withService && event.service, event.backend].filter(Boolean).join(" ");
   const edge = event.from !== undefined && event.to !== undefined ? `${event.from} → ${event.to}` : "";
   return el("li", { "data-level": event.level },
     time(event.ts), " ", el("span", { "data-kind": KINDS[event.level] ?? null }, `${SIGNS[event.level] ?? ""} ${event.event.replaceAll("_", " ")}`.trim()), " ",
-    withSubject && subject && el("strong", {}, `${subject} `), el("span", { class: "quiet" }, [edge, event.reason].filter(Boolean).join(", ")));
+    subject && el("strong", {}, `${subject} `), el("span", { class: "quiet" }, [edge, local(event.reason)].filter(Boolean).join(", ")));
 }
 
 function render() {

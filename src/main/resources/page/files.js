@@ -1,7 +1,7 @@
 // The configuration: which registry runs and what changed, how the rendered files stand, and HAProxy.
 import { el } from "./dom.js";
 import { line } from "./events.js";
-import { time } from "./times.js";
+import { local, time } from "./times.js";
 
 const CHANGES = 4;
 
@@ -17,7 +17,7 @@ export function render(page, events) {
   place.replaceChildren(
     el("dl", {},
       el("dt", {}, "Registry"), el("dd", {}, `${page.registry.version}, since `, time(page.registry.loaded),
-        page.registry.error && el("p", { "data-kind": "bad" }, `! an earlier one, because the files cannot be used: ${page.registry.error}`)),
+        page.registry.error && el("p", { "data-kind": "bad" }, `! an earlier one, because the files cannot be used: ${local(page.registry.error)}`)),
       el("dt", {}, "HAProxy"), el("dd", { "data-kind": !page.haproxy.configured || page.haproxy.up ? null : "bad" }, haproxy(page.haproxy)),
       page.outputs.flatMap((output) => [el("dt", {}, output.output.split("/").at(-1)), el("dd", { title: output.output }, file(output))]),
       el("dt", {}, "Outrider"), el("dd", {}, `${page.version}, since `, time(page.started))),

@@ -1,5 +1,6 @@
 // Moves through the matrix by arrow keys: one stop for Tab, as a grid should have.
 
+const STOPS = "button, a[href]";
 const ARROWS = { ArrowLeft: [0, -1], ArrowRight: [0, 1], ArrowUp: [-1, 0], ArrowDown: [1, 0] };
 
 /** Makes the buttons of a grid a single stop. Call the result after its content changed. */
@@ -7,7 +8,7 @@ export function grid(table) {
   let current = null;
 
   function rows() {
-    return [...table.tBodies[0].rows].filter((row) => !row.hidden).map((row) => [...row.querySelectorAll("button")]);
+    return [...table.rows].filter((row) => !row.hidden).map((row) => [...row.querySelectorAll(STOPS)]).filter((row) => row.length > 0);
   }
 
   function stopAt(button) {
@@ -17,10 +18,10 @@ export function grid(table) {
   }
 
   table.addEventListener("focusin", (event) => {
-    if (event.target.matches("button")) stopAt(event.target);
+    if (event.target.matches(STOPS)) stopAt(event.target);
   });
   table.addEventListener("keydown", (event) => {
-    const from = event.target.closest("tbody button");
+    const from = event.target.closest(STOPS);
     if (!from || event.ctrlKey || event.altKey || event.metaKey) return;
     const all = rows();
     const y = all.findIndex((row) => row.includes(from));

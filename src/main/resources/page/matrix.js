@@ -1,14 +1,15 @@
-// The matrix: services by nodes. Where the nodes do not fit side by side, each service has its backends below it instead.
-import { condition, fault as inWords, isUp, lastLatency, trouble } from "./condition.js";
+// The matrix: services by nodes, a line each. Where the nodes do not fit side by side, a service in trouble has its backends below it.
+import { asked, remember } from "./address.js";
+import { condition, CONDITIONS, fault as inWords, trouble } from "./condition.js";
 import { attribute, el, patch, text } from "./dom.js";
 import { grid } from "./keys.js";
 import { short } from "./names.js";
-import { draw, sparkline } from "./sparkline.js";
-import { milliseconds } from "./times.js";
+import * as nodes from "./nodes.js";
+import { paint, percent } from "./past.js";
 
-// Below that a column cannot hold a backend, and the first one a name.
-const COLUMN = 116;
-const NAMES = 190;
+// Below that a column cannot hold a backend, and the rest a name and its last day.
+const COLUMN = 96;
+const REST = 400;
 
 const table = document.getElementById("matrix");
 const filter = document.getElementById("filter");
@@ -16,109 +17,105 @@ const only = document.getElementById("only");
 const settled = grid(table);
 let shown = null;
 let width = 0;
-let explain = () => {};
+let open = () => {};
 
-/** Begins. @param onExplain called with the name of a service, and of its backend when it is about that one */
-export function begin(onExplain) {
-  explain = onExplain;
-  filter.addEventListener("input", sift);
-  only.addEventListener("change", sift);
+/** Begins. @param onOpen called with what a sheet shall be about */
+export function begin(onOpen) {
+  open = onOpen;
+  filter.value = asked("filter") ?? "";
+  only.checked = asked("troubles") !== null;
+  for (const field of [filter, only]) {
+    field.addEventListener("input", () => {
+      sift();
+      remember({ filter: filter.value, troubles: only.checked && "only" });
+    });
+  }
   // The height changes with every row that scrolls into view; what fits side by side depends on the width alone.
   new ResizeObserver(() => {
     if (shown && table.parentElement.clientWidth !== width) render(shown);
   }).observe(table.parentElement);
 }
 
-/** Shows a page's data. */
-export function render(page) {
-  shown = page;
+/** Shows what is known. */
+export function render(known) {
+  const { page } = (shown = known);
   width = table.parentElement.clientWidth;
-  const side = page.nodes.length * COLUMN + NAMES <= width;
-  const layout = side ? "columns" : "stacked";
-  if (table.dataset.layout !== layout) {
-    table.dataset.layout = layout;
-    table.tBodies[0].replaceChildren();
-    table.tBodies[0].byKey = new Map();
-  }
+  const columns = page.nodes.length * COLUMN + REST <= width ? page.nodes : null;
+  attribute(table, "data-layout", columns ? "columns" : "stacked");
   table.style.setProperty("--nodes", page.nodes.length);
-  head(side ? page.nodes : [], page.node);
-  const order = page.services.map((service) => ({ service, trouble: trouble(service) }));
-  order.sort((a, b) => b.trouble - a.trouble);
-  patch(table.tBodies[0], order, (item) => item.service.name, makeRow, (row, item) => updateRow(row, item, side ? page.nodes : null));
+  table.hidden = page.services.length === 0;
+  document.getElementById("none").hidden = !table.hidden;
+  head(known, columns ?? []);
+  const order = page.services.map((service) => ({ service, level: trouble(service) })).sort((a, b) => b.level - a.level);
+  patch(table.tBodies[0], order, (item) => item.service.name, makeRow, (row, item) => updateRow(row, item, columns));
   sift();
 }
 
-function head(nodes, own) {
-  const key = `${nodes.join(" ")} ${own}`;
-  if (table.dataset.head === key) return;
-  table.dataset.head = key;
-  const names = ["Service", ...nodes];
-  const line = el("tr", { role: "row" }, names.map((name, i) =>
-    el("th", { role: "columnheader", scope: "col", title: name }, i > 0 ? short(name) : name, i > 0 && name === own && el("small", {}, " this node"))));
-  table.tHead.replaceChildren(line);
+// A node's name has no blank.
+function head(known, columns) {
+  patch(table.tHead.rows[0], [" Service", ...columns, " Last 24 hours"], (name) => name, (name) => {
+    const made = el("th", { role: "columnheader", scope: "col" }, name.startsWith(" ") ? name : nodes.button(name, open));
+    made.firstElementChild?.setAttribute("tabindex", "-1");
+    return made;
+  }, (made, name) => made.firstElementChild && nodes.update(made.firstElementChild, known, name));
 }
 
 function makeRow({ service }) {
-  const name = el("button", { type: "button", class: "name", tabindex: "-1", "aria-haspopup": "dialog" });
-  name.addEventListener("click", () => explain(service.name, null));
-  return el("tr", { role: "row" },
-    el("th", { role: "rowheader", scope: "row" }, name, el("small", {})));
+  const name = el("button", { type: "button", class: "name", tabindex: "-1", "aria-haspopup": "dialog", onclick: () => open({ service: service.name }) }, service.name);
+  const row = el("tr", { role: "row" },
+    el("th", { role: "rowheader", scope: "row" }, el("span", { role: "img" }), name, el("small", {})),
+    el("td", { role: "gridcell", class: "past" }, el("span", { class: "hours" }), el("small", {}),
+      el("a", { tabindex: "-1", target: "_blank", rel: "noreferrer", "aria-label": `Open ${service.name}` }, "↗")));
+  row.byKey = new Map([[" name", row.firstChild], [" past", row.lastChild]]);
+  return row;
 }
 
-function updateRow(row, { service, trouble: level }, nodes) {
+function updateRow(row, { service, level }, columns) {
   row.shown = service;
   row.trouble = level;
-  row.dataset.trouble = level;
-  const [first] = row.cells;
-  text(first.firstChild, service.name);
-  text(first.lastChild, facts(service, level));
-  // The row's own head is not a cell of a node: it goes first, whatever the others are.
-  const places = nodes ?? [...new Set(service.backends.map((cell) => cell.node))];
-  const entries = [null, ...places.map((node) => ({ node, cells: service.backends.filter((cell) => cell.node === node) }))];
-  row.byKey ??= new Map([["", first]]);
-  patch(row, entries, (entry) => (entry ? `n ${entry.node}` : ""),
-    () => el("td", { role: "gridcell" }),
-    (cell, entry) => {
-      if (entry) patch(cell, entry.cells, (one) => one.backend, (one) => makeCell(service.name, one), (button, one) => updateCell(button, service, one, !nodes));
-    });
+  attribute(row, "data-trouble", `${level}`);
+  const [sign, , about] = row.firstChild.children;
+  const [bar, share, link] = row.lastChild.children;
+  const now = CONDITIONS[service.condition];
+  text(sign, now.sign);
+  attribute(sign, "aria-label", now.word);
+  attribute(sign, "data-kind", now.kind);
+  text(about, remarks(service));
+  paint(bar, service.hours);
+  text(share, percent(service.uptime));
+  attribute(link, "href", service.url ?? null);
+  const places = columns ?? (level < 2 ? [] : [...new Set(service.backends.map((cell) => cell.node))]);
+  patch(row, [" name", ...places, " past"], (node) => node, () => el("td", { role: "gridcell" }), (place, node) => {
+    if (node.startsWith(" ")) return;
+    const cells = service.backends.filter((cell) => cell.node === node);
+    const where = (cell) => (cells.length > 1 ? cell.backend : columns ? "" : short(node));
+    patch(place, cells, (cell) => cell.backend, (cell) => makeCell(service.name, cell), (button, cell) => updateCell(button, service, cell, where(cell)));
+  });
 }
 
-function facts(service, level) {
-  const up = service.backends.filter(isUp).length;
-  const words = [service.port ? `${service.section} ${service.port}` : service.section, `${up} of ${service.backends.length} up`];
-  if (level === 3 && !service.panic) words.push("service down");
-  if (service.panic) words.push("panic");
-  if (service.muted) words.push("muted");
-  if (service.primary) words.push(service.primary === "offered" ? "one primary" : `primary ${service.primary}`);
-  return words.join(" · ");
+function remarks({ port, condition: is, panic, muted, primary, traffic }) {
+  return [
+    port && `:${port}`, is === "down" && "service down", panic && "panic", muted && "muted",
+    primary && primary !== "offered" && `primary ${primary}`,
+    traffic?.requests > 0 && `${traffic.requests}/min`, traffic?.errors > 0 && `${traffic.errors} failed`,
+  ].filter(Boolean).join(" · ");
 }
 
-function makeCell(service, cell) {
-  const button = el("button", { type: "button", class: "cell", tabindex: "-1", "aria-haspopup": "dialog" },
-    el("span", { class: "where" }), el("span", { class: "what" }), el("span", { class: "weight" }), sparkline(), el("span", { class: "took" }));
-  button.addEventListener("click", () => explain(service, cell.backend));
-  return button;
-}
+const makeCell = (service, { backend }) =>
+  el("button", { type: "button", class: "cell", tabindex: "-1", "aria-haspopup": "dialog", onclick: () => open({ service, backend }) },
+    el("small", {}), el("span", {}), el("small", {}));
 
-function updateCell(button, service, cell, named) {
+function updateCell(button, service, cell, place) {
   const now = condition(cell);
-  const why = cell.out ?? (cell.fault && inWords(cell.fault));
-  const fault = why && now.kind !== "good" && now.kind !== "idle" ? why : null;
-  const latency = lastLatency(cell);
-  const words = fault ? `${now.word}: ${fault}` : now.word;
-  const [where, what, weight, line, took] = button.children;
-  const several = service.backends.filter((one) => one.node === cell.node).length > 1;
-  text(where, several ? cell.backend : named ? short(cell.node) : "");
+  const fault = (now.kind === "bad" || now.kind === "warn") && (cell.out ?? (cell.fault && inWords(cell.fault)));
+  const [where, what, why] = button.children;
+  text(where, place);
   text(what, `${now.sign} ${now.word}`);
-  text(weight, cell.state === "ready" ? `${cell.weight}` : "");
-  // Why it fails says more than how long it took when it did not.
-  text(took, fault ?? (latency === null ? "" : milliseconds(latency)));
-  if (cell.latency) draw(line, cell.latency);
+  text(why, fault || "");
   const changed = button.dataset.condition !== undefined && button.dataset.condition !== now.word;
   attribute(button, "data-kind", now.kind);
   attribute(button, "data-condition", now.word);
-  attribute(button, "aria-label", `${service.name} on ${cell.node}, ${cell.backend}: ${words}`
-    + (cell.state === "ready" ? `, weight ${cell.weight}` : "") + (latency === null ? "" : `, ${milliseconds(latency)}`));
+  attribute(button, "aria-label", `${service.name} on ${cell.node}, ${cell.backend}: ${now.word}${fault ? `: ${fault}` : ""}`);
   if (changed) flash(button);
 }
 

@@ -1,38 +1,55 @@
-// The nodes: what runs on each, and how this one and its peers see each other.
-import { condition, isUp } from "./condition.js";
-import { el, patch, text } from "./dom.js";
+// The nodes: how each stands, what runs on it, and how this one and its peers see each other.
+import { CONDITIONS, isUp } from "./condition.js";
+import { attribute, el, facts, patch, text } from "./dom.js";
+import { progress } from "./drains.js";
 import { short } from "./names.js";
-import { ago } from "./times.js";
+import { ago, local } from "./times.js";
 
 const LISTED = 40;
-const STATES = { up: "its sidecar answers", down: "! its sidecar does not answer", unknown: "its sidecar has not answered yet" };
+const STATES = { up: "its sidecar answers", down: "its sidecar does not answer", unknown: "its sidecar has not answered yet" };
 
 const list = document.querySelector("#nodes ul");
 
-/** Shows them. */
-export function render({ page, peers }) {
-  const of = new Map(page.nodes.map((node) => [node, []]));
-  for (const service of page.services) for (const cell of service.backends) of.get(cell.node)?.push(cell);
-  const told = new Map((peers ?? []).map((peer) => [peer.node, peer]));
-  const rows = [...of].slice(0, LISTED);
-  patch(list, rows, ([node]) => node, ([node]) =>
-    el("li", { title: node }, el("strong", {}, short(node)), el("span", { class: "quiet" }), el("p", { class: "quiet" })),
-  (item, [node, cells]) => {
-    const [name, counts, view] = item.children;
-    text(name, node === page.node ? `${short(node)} (this node)` : short(node));
-    text(counts, cells.length === 0 ? " no backend" : ` ${cells.filter(isUp).length} of ${cells.length} up, ${cells.filter((cell) => cell.serving).length} serving${drained(cells)}`);
-    text(view, node === page.node ? ownView(page) : peerView(told.get(node)));
-    view.hidden = view.textContent === "";
-  });
+/** Shows them; of many, those that are not well first. @param open called with what a sheet shall be about */
+export function render(known, open) {
+  const { nodes, node_conditions: conditions } = known.page;
+  const well = (node) => conditions[node] === "well";
+  const listed = nodes.length > LISTED ? nodes.toSorted((a, b) => well(a) - well(b)).slice(0, LISTED) : nodes;
+  patch(list, listed, (node) => node, (node) => el("li", { title: node }, button(node, open)), (item, node) => update(item.firstChild, known, node));
 }
 
-function drained(cells) {
-  const count = cells.filter((cell) => condition(cell).word === "drained").length;
-  return count > 0 ? `, ${count} drained` : "";
+/** The button that stands for a node. */
+export const button = (node, open) =>
+  el("button", { type: "button", "aria-haspopup": "dialog", onclick: () => open({ node }) }, el("strong", {}), " ", el("span", {}));
+
+/** Has that button say how its node stands. */
+export function update(made, known, node) {
+  const { sign, kind } = CONDITIONS[known.page.node_conditions[node]];
+  text(made.firstChild, `${sign} ${short(node)}${node === known.page.nodes[0] ? " (this node)" : ""}`);
+  text(made.lastChild, state(known, node));
+  attribute(made, "data-kind", kind);
 }
 
-function ownView(page) {
-  return page.isolation ? `! seems to be cut off: ${page.isolation.reason}` : "";
+function state({ page, drains }, node) {
+  const drain = drains.find((one) => one.kind === "node" && one.target === node);
+  return drain ? `drained${progress(drain)}` : CONDITIONS[page.node_conditions[node]].word;
+}
+
+/** What a sheet says of a node. */
+export function sheet(known, node) {
+  const { page, peers } = known;
+  if (!page.nodes.includes(node)) return [el("p", {}, "This node is not in the registry.")];
+  const { sign, kind } = CONDITIONS[page.node_conditions[node]];
+  const cells = page.services.flatMap((service) => service.backends).filter((cell) => cell.node === node);
+  const causes = page.overview.causes.filter((cause) => cause.about.node === node && cause.kind !== "drain");
+  return [
+    el("p", { class: "state", "data-kind": kind }, `${sign} ${state(known, node)}`),
+    facts(
+      !cells.some((cell) => cell.unseen) && ["Backends", `${cells.filter(isUp).length} of ${cells.length} up, ${cells.filter((cell) => cell.serving).length} serving`],
+      ["Outrider", peerView(peers.find((peer) => peer.node === node))],
+      ["Down by it", causes.flatMap((cause) => cause.down).join(", ")]),
+    el("ul", { class: "plain" }, causes.map((cause) => el("li", {}, el("strong", {}, cause.title), `: ${local(cause.why)} → ${cause.next}`))),
+  ];
 }
 
 function peerView(peer) {

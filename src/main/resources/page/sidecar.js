@@ -23,12 +23,6 @@ export async function ask(path) {
   return answer.json();
 }
 
-/** The paths that this sidecar's API has: an older or a newer one may have others. */
-export async function offers() {
-  const description = await ask("openapi?format=json");
-  return new Set(Object.keys(description.paths ?? {}));
-}
-
 /**
  * Changes something; asks for the token when one is wanted and none, or a wrong one, is at hand.
  * Returns whether it was done: false when the reader gave up. Throws a Refusal.

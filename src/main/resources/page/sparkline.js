@@ -19,18 +19,18 @@ export function sparkline() {
 }
 
 /** Draws these microseconds, the oldest first; below 0: failed. */
-export function draw(svg, micros) {
-  const path = courseOf(micros);
+export function draw(svg, micros, points = POINTS) {
+  const path = courseOf(micros, points);
   const line = svg.firstChild;
   if (line.getAttribute("d") !== path) line.setAttribute("d", path);
 }
 
-function courseOf(micros) {
+function courseOf(micros, points) {
   // One that a pause made a hundred times as long is cut off at the top, so that the others can be told apart.
   const passed = micros.filter((value) => value >= 0).sort((a, b) => a - b);
   const top = Math.max(LEAST_TOP, Math.min(passed.at(-1) ?? 0, MEDIANS * (passed[passed.length >> 1] ?? 0)));
-  const step = WIDTH / (POINTS - 1);
-  const first = POINTS - micros.length;
+  const step = WIDTH / (points - 1);
+  const first = points - micros.length;
   let path = "";
   let drawing = false;
   micros.forEach((value, i) => {

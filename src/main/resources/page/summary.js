@@ -1,52 +1,65 @@
-// What is wrong, in sentences; and in one line how it stands.
-import { condition, isUp, trouble } from "./condition.js";
+// The verdict on top, and its causes: each with since when, why and the next step.
+import { CONDITIONS } from "./condition.js";
 import { attribute, el, patch, text } from "./dom.js";
-import { clock } from "./times.js";
+import { ago, clock, local } from "./times.js";
 
-const LISTED = 6;
+const LISTED = 5;
 
-/** Shows it, in the window's title too. */
-export function render(page) {
-  const found = troubles(page);
-  const backends = page.services.flatMap((service) => service.backends);
-  const served = page.services.filter((service) => service.backends.some((cell) => cell.serving)).length;
-  const headline = `${served} of ${page.services.length} services up, ${backends.filter(isUp).length} of ${backends.length} backends up`;
+const more = document.getElementById("all-causes");
+let open = () => {};
+let shown = null;
+let listed = LISTED;
+
+/** Begins. @param onOpen called with what a cause is about */
+export function begin(onOpen) {
+  open = onOpen;
+  more.addEventListener("click", () => {
+    listed = Infinity;
+    render(shown);
+  });
+}
+
+/** Puts that on top, and into the window's title. */
+export function verdict(condition, headline, node) {
   text(document.getElementById("headline"), headline);
-  attribute(document.getElementById("summary"), "data-kind", found.length === 0 ? "good" : found[0].kind);
-  const listed = found.length > LISTED ? [...found.slice(0, LISTED), { kind: "idle", words: `and ${found.length - LISTED} more` }] : found;
-  patch(document.getElementById("troubles"), listed, (one) => one.words, (one) => el("li", {}, `${one.kind === "idle" ? "" : "! "}${one.words}`),
-    (item, one) => attribute(item, "data-kind", one.kind));
-  document.title = found.length === 0 ? `${page.node} · Outrider` : `(${found.length}) ${page.node} · Outrider`;
+  attribute(document.getElementById("summary"), "data-is", condition);
+  document.title = `${CONDITIONS[condition].sign} ${headline} · ${node} · Outrider`;
 }
 
-function troubles(page) {
-  const found = [];
-  const add = (kind, words) => found.push({ kind, words });
-  if (page.isolation) add("bad", `This node seems cut off from the others since ${clock(page.isolation.since)}, and keeps the last known health of their backends. ${page.isolation.reason}`);
-  if (page.registry.error) add("bad", `An earlier registry runs, because the files cannot be used: ${page.registry.error}`);
-  if (page.haproxy.configured && !page.haproxy.up) add("bad", "HAProxy does not answer on its runtime socket");
-  for (const output of page.outputs) {
-    if (output.state !== "live" && output.state !== "checking") add("warn", `${output.output} is ${output.state}: ${output.reason ?? ""}`);
-  }
-  const services = page.services.map((service) => ({ service, level: trouble(service) })).sort((a, b) => b.level - a.level);
-  for (const { service, level } of services) {
-    if (service.panic) add("bad", `${service.name} is in panic: all its backends get requests, healthy or not. ${service.panic}`);
-    else if (level === 3) add("bad", `${service.name} is down: ${because(service)}`);
-    else if (level === 2) add("warn", `${service.name}: ${list(service)}`);
-  }
-  return found;
+/** Shows a page's data. Drains have a list of their own. */
+export function render(page) {
+  shown = page;
+  const { overview } = page;
+  verdict(overview.condition, overview.headline, page.node);
+  const causes = overview.causes.filter((cause) => cause.kind !== "drain");
+  const traffic = new Map(page.services.map((service) => [service.name, service.traffic]));
+  patch(document.getElementById("troubles"), causes.slice(0, listed), (cause) => `${cause.kind} ${cause.subject}`, make,
+    (item, cause) => update(item, cause, traffic));
+  const rest = Math.max(0, causes.length - listed) + overview.more;
+  more.hidden = rest === 0;
+  more.disabled = listed === Infinity;
+  text(more, `and ${rest} more`);
 }
 
-/** Why nobody serves it: the proxy says it, when it has taken out one that could. */
-function because(service) {
-  const out = service.backends.find((cell) => cell.out);
-  if (out) return out.out;
-  return service.backends.some(isUp) ? "no backend takes new sessions" : "no healthy backend";
+function make({ about }) {
+  const title = about.node || about.service
+    ? el("button", { type: "button", class: "link", "aria-haspopup": "dialog", onclick: () => open(about) })
+    : el("a", { href: "#files", class: "link" });
+  return el("li", {}, title, el("p", { class: "quiet" }), el("p", { class: "why" }), el("p", {}));
 }
 
-function list(service) {
-  const cells = service.backends.filter((cell) => condition(cell).trouble === 2);
-  const down = cells.map((cell) => cell.backend);
-  const word = cells.some((cell) => cell.out) ? "out" : "down";
-  return down.length > 3 ? `${down.slice(0, 3).join(", ")} and ${down.length - 3} more are ${word}` : `${down.join(", ")} ${down.length > 1 ? "are" : "is"} ${word}`;
+function update(item, cause, traffic) {
+  const [title, since, why, next] = item.children;
+  const { sign, kind } = CONDITIONS[cause.condition];
+  const errors = cause.down.reduce((sum, name) => sum + (traffic.get(name)?.errors ?? 0), 0);
+  const others = cause.down.filter((name) => name !== cause.about.service);
+  attribute(title, "data-kind", kind);
+  text(title, `${sign} ${cause.title}${cause.effect && `: ${cause.effect}`}`);
+  text(since, [
+    `since ${clock(cause.since)} (${ago(cause.since)})`,
+    others.length > 0 && `down: ${others.slice(0, LISTED).join(", ")}${others.length > LISTED ? ", …" : ""}`,
+    errors > 0 && `${errors} failed in the last minute`,
+  ].filter(Boolean).join(" · "));
+  text(why, local(cause.why));
+  text(next, `→ ${cause.next}`);
 }

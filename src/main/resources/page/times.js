@@ -12,18 +12,24 @@ export function sidecarTime(now) {
 export function clock(when) {
   const date = new Date(when);
   const today = date.toDateString() === new Date().toDateString();
-  const time = date.toLocaleTimeString([], { hour: "2-digit", minute: "2-digit", second: "2-digit", hour12: false });
+  const time = date.toLocaleTimeString([], { hour: "2-digit", minute: "2-digit", second: "2-digit", hourCycle: "h23" });
   return today ? time : `${date.toLocaleDateString([], { day: "numeric", month: "short" })} ${time}`;
 }
 
-/** How long ago, in one unit. */
-export function ago(when) {
-  const seconds = Math.max(0, Math.round((Date.now() + ahead - new Date(when)) / 1000));
-  if (seconds < 90) return `${seconds} s ago`;
-  if (seconds < 5400) return `${Math.round(seconds / 60)} min ago`;
-  if (seconds < 129600) return `${Math.round(seconds / 3600)} h ago`;
-  return `${Math.round(seconds / 86400)} days ago`;
+/** So many milliseconds, in one unit. */
+export function lasting(millis) {
+  const seconds = Math.max(0, Math.round(millis / 1000));
+  if (seconds < 90) return `${seconds} s`;
+  if (seconds < 5400) return `${Math.round(seconds / 60)} min`;
+  if (seconds < 129600) return `${Math.round(seconds / 3600)} h`;
+  return `${Math.round(seconds / 86400)} days`;
 }
+
+/** How long ago. */
+export const ago = (when) => `${lasting(Date.now() + ahead - new Date(when))} ago`;
+
+/** The sidecar's words, with the times in them by the reader's clock as all others are. */
+export const local = (words) => words?.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (when) => (Date.parse(when) ? clock(when) : when));
 
 /** The element for a time. */
 export function time(when, withAgo = false) {

@@ -63,26 +63,29 @@ class ArchitectureTest {
         map.put("haproxy", imports("files render plan drain sentinel health process registry observe"));
         map.put("traefik", imports("files tls render registry observe"));
         map.put("importing", imports("docker discovery traefik haproxy secret registry observe"));
+        map.put("overview", imports("drain health registry observe"));
+        map.put("history", imports("overview files health registry observe"));
+        map.put("statuspage", imports("history overview registry observe"));
         map.put("otlp", imports("secret health probe registry observe"));
         map.put(
                 "stages",
                 imports(
-                        "otlp docker discovery distribution haproxy render plan dns peers drain sentinel health probe registry"
+                        "history overview traefik otlp docker discovery distribution haproxy render plan dns peers drain sentinel health probe registry"
                                 + " observe"));
         map.put(
                 "api",
                 imports(
-                        "stages docker files secret tls peers discovery distribution traefik haproxy render plan dns drain"
+                        "stages history overview docker files secret tls peers discovery distribution traefik haproxy render plan dns drain"
                                 + " sentinel health probe process registry observe"));
         map.put(
                 "sidecar",
                 imports(
-                        "api stages otlp docker files systemd notify discovery distribution traefik haproxy render plan dns"
+                        "api stages statuspage history otlp docker files systemd notify discovery distribution traefik haproxy render plan dns"
                                 + " peers drain sentinel health probe process registry observe"));
         map.put(
                 "cli",
                 imports(
-                        "sidecar api importing docker http files secret tls notify discovery dns traefik haproxy render plan drain sentinel"
+                        "sidecar api history overview importing docker http files secret tls notify discovery dns traefik haproxy render plan drain sentinel"
                                 + " health probe process registry observe"));
         return map;
     }
@@ -173,7 +176,8 @@ class ArchitectureTest {
     void thePureCoreKnowsNeitherQuarkusNorInputAndOutput() {
         ArchRuleDefinition.noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "health..", ROOT + "plan..", ROOT + "notify", ROOT + "dns")
+                .resideInAnyPackage(
+                        ROOT + "health..", ROOT + "plan..", ROOT + "overview", ROOT + "notify", ROOT + "dns")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

@@ -11,7 +11,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.observe.EventJson;
 import org.bolabaden.outrider.observe.EventLog;
@@ -37,11 +36,7 @@ public class EventsResource {
         if (limit < 1 || limit > EventLog.REMEMBERED) {
             throw new BadRequestException("limit is " + limit + ", expected 1 to " + EventLog.REMEMBERED);
         }
-        List<RecordedEvent> events = stages.events().since(0);
-        EventJson json = json();
-        return events.subList(Math.max(0, events.size() - limit), events.size()).stream()
-                .map(json::line)
-                .collect(Collectors.joining(",\n", "[", "]"));
+        return stages.history().events(limit).stream().collect(Collectors.joining(",\n", "[", "]"));
     }
 
     /** Every event from now on. A reader that is too slow misses some: the log and the list have them. */

@@ -28,7 +28,17 @@ class PageFiles {
      *
      * @param tag changes with its content; weak, since it may be sent compressed
      */
-    record PageFile(String type, EntityTag tag, String content) {}
+    record PageFile(String type, EntityTag tag, String content) {
+        static PageFile of(String type, String content) {
+            return new PageFile(
+                    type,
+                    new EntityTag(
+                            UUID.nameUUIDFromBytes(content.getBytes(StandardCharsets.UTF_8))
+                                    .toString(),
+                            true),
+                    content);
+        }
+    }
 
     /**
      * The file of that name.
@@ -50,12 +60,7 @@ class PageFiles {
             }
             byte[] content = in.readAllBytes();
             String type = TYPES.get(name.substring(name.indexOf('.') + 1));
-            return type == null
-                    ? null
-                    : new PageFile(
-                            type,
-                            new EntityTag(UUID.nameUUIDFromBytes(content).toString(), true),
-                            new String(content, StandardCharsets.UTF_8));
+            return type == null ? null : PageFile.of(type, new String(content, StandardCharsets.UTF_8));
         } catch (IOException unreadable) {
             throw new UncheckedIOException("the page's " + name + " cannot be read", unreadable);
         }

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.api;
 
 import java.time.Instant;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,13 +8,19 @@ import java.util.Set;
 import org.bolabaden.outrider.health.BackendHealth;
 import org.bolabaden.outrider.health.Isolation;
 import org.bolabaden.outrider.health.Verdict;
+import org.bolabaden.outrider.history.Uptime;
+import org.bolabaden.outrider.observe.Traffic;
 import org.bolabaden.outrider.observe.Version;
+import org.bolabaden.outrider.overview.Condition;
+import org.bolabaden.outrider.overview.Overview;
+import org.bolabaden.outrider.plan.EventSilences;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.stages.Stages;
 
@@ -40,7 +45,9 @@ final class PageJson {
             List<StatusJson.Output> outputs,
             Optional<Isolation> isolation,
             List<String> nodes,
-            List<Row> services) {}
+            List<Row> services,
+            OverviewJson overview,
+            Map<String, Condition> nodeConditions) {}
 
     /**
      * One service.
@@ -48,6 +55,8 @@ final class PageJson {
      * @param primary {@code offered}, {@code withheld} or {@code unknown}; absent: it has none
      * @param panic why its verdicts are not believed
      * @param muted why the events of its backends are muted
+     * @param url where a visitor finds it
+     * @param hours with {@code uptime}: the last day, as in {@link Uptime}
      */
     record Row(
             String name,
@@ -56,7 +65,12 @@ final class PageJson {
             Optional<String> primary,
             Optional<String> panic,
             Optional<String> muted,
-            List<Cell> backends) {}
+            List<Cell> backends,
+            Condition condition,
+            Optional<String> url,
+            String hours,
+            Optional<Double> uptime,
+            Optional<Traffic> traffic) {}
 
     /**
      * One backend; {@code status}, {@code state} and {@code weight} as in {@link ServiceJson.Backend}.
@@ -68,6 +82,7 @@ final class PageJson {
      * @param fault why its last check failed; absent: it passed, or there was none
      * @param latency how long its last checks took in microseconds, the oldest first, -1 for one that failed; absent: not
      *     asked for
+     * @param planned present while it is drained or in a maintenance window
      */
     record Cell(
             String backend,
@@ -80,7 +95,8 @@ final class PageJson {
             int weight,
             Optional<Long> since,
             Optional<String> fault,
-            Optional<int[]> latency) {}
+            Optional<int[]> latency,
+            Optional<Boolean> planned) {}
 
     /**
      * All that is on the page.
@@ -90,6 +106,14 @@ final class PageJson {
      */
     static Page page(Stages stages, Set<String> names, boolean latency) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
+        Overview overview = stages.overview();
+        Rows rows = new Rows(
+                stages,
+                overview,
+                health,
+                stages.proxies(),
+                EventSilences.planned(stages.services(), stages.drains().inForce(), Instant.now()),
+                latency);
         return new Page(
                 stages.settings().node().value(),
                 Version.number(),
@@ -99,61 +123,86 @@ final class PageJson {
                 StatusJson.haproxy(stages),
                 StatusJson.outputs(stages.outputs().statuses()),
                 stages.health().isolation(),
-                nodes(stages),
+                List.copyOf(overview.nodes().keySet()),
                 stages.plan().services().values().stream()
                         .filter(plan -> names.isEmpty()
                                 || names.contains(plan.service().name().value()))
-                        .map(plan -> row(plan, stages, health, latency))
-                        .toList());
+                        .map(rows::row)
+                        .toList(),
+                OverviewJson.of(overview),
+                overview.nodes());
     }
 
-    private static List<String> nodes(Stages stages) {
-        Set<NodeName> nodes = new LinkedHashSet<>();
-        nodes.add(stages.settings().node());
-        nodes.addAll(stages.services().nodes().keySet());
-        stages.services().backends().forEach(backend -> nodes.add(backend.node()));
-        return nodes.stream().map(NodeName::value).toList();
-    }
+    /** Makes the rows of one page. */
+    private record Rows(
+            Stages stages,
+            Overview overview,
+            Map<BackendId, BackendHealth> health,
+            Proxies proxies,
+            EventSilences planned,
+            boolean latency) {
+        Row row(ServicePlan plan) {
+            Service service = plan.service();
+            Proxies.Served served = proxies.served(plan);
+            Uptime uptime = stages.history().ofService(service.name().value());
+            return new Row(
+                    service.name().value(),
+                    service.section().key(),
+                    service.port().stream().boxed().findFirst(),
+                    Optional.ofNullable(stages.primaries().statuses().get(service.name()))
+                            .map(PrimaryJson::state),
+                    plan.panic(),
+                    plan.allMuted(),
+                    plan.servers().stream().map(server -> cell(server, served)).toList(),
+                    overview.services().getOrDefault(service.name().value(), Condition.UNKNOWN),
+                    url(service),
+                    uptime.hours(),
+                    uptime.day(),
+                    stages.history().traffic(service.name().value()));
+        }
 
-    private static Row row(ServicePlan plan, Stages stages, Map<BackendId, BackendHealth> health, boolean latency) {
-        Service service = plan.service();
-        Proxies.Served served = stages.proxies().served(plan);
-        return new Row(
-                service.name().value(),
-                service.section().key(),
-                service.port().stream().boxed().findFirst(),
-                Optional.ofNullable(stages.primaries().statuses().get(service.name()))
-                        .map(PrimaryJson::state),
-                plan.panic(),
-                plan.allMuted(),
-                plan.servers().stream()
-                        .map(server -> {
-                            BackendId id = server.backend().id();
-                            return cell(
-                                    server,
-                                    served,
-                                    Optional.ofNullable(health.get(id)),
-                                    latency ? Optional.of(stages.recentChecks().micros(id)) : Optional.empty());
-                        })
-                        .toList());
-    }
+        /** By plain HTTP where this node ends no TLS: whoever does redirects. */
+        private Optional<String> url(Service service) {
+            if (service.route().isPresent()) {
+                return service.route()
+                        .map(route -> (route.secure() ? "https://" : "http://") + route.host() + route.path());
+            }
+            NodeSettings settings = stages.settings();
+            boolean secure = settings.traefik().httpsEntryPoint().isPresent()
+                    || settings.haproxy().certificate().isPresent();
+            return service.hosts().stream()
+                    .filter(host -> service.section() == Section.HTTP
+                            && !host.isWild()
+                            && host.text().contains("."))
+                    .findFirst()
+                    .map(host -> (secure ? "https://" : "http://")
+                            + host.text()
+                            + service.site().reach().paths().stream()
+                                    .findFirst()
+                                    .orElse("/"));
+        }
 
-    private static Cell cell(
-            ServerPlan server, Proxies.Served served, Optional<BackendHealth> health, Optional<int[]> latency) {
-        Optional<Verdict> verdict = health.map(BackendHealth::verdict);
-        return new Cell(
-                server.backend().id().endpoint().toString(),
-                server.backend().node().value(),
-                verdict.map(Verdict::status).orElse(Verdict.Status.UNVERIFIED).word(),
-                server.admin().word(),
-                served.serving(server),
-                served.out(server).map(Proxies.Out::reason),
-                server.role() == ServerPlan.Role.FALLBACK,
-                server.weight().value(),
-                verdict.map(known -> known.since().toEpochMilli()),
-                health.flatMap(BackendHealth::last)
-                        .flatMap(ProbeResult::failure)
-                        .map(Object::toString),
-                latency);
+        private Cell cell(ServerPlan server, Proxies.Served served) {
+            BackendId id = server.backend().id();
+            Optional<BackendHealth> checked = Optional.ofNullable(health.get(id));
+            Optional<Verdict> verdict = checked.map(BackendHealth::verdict);
+            return new Cell(
+                    server.backend().id().endpoint().toString(),
+                    server.backend().node().value(),
+                    verdict.map(Verdict::status)
+                            .orElse(Verdict.Status.UNVERIFIED)
+                            .word(),
+                    server.admin().word(),
+                    served.serving(server),
+                    served.out(server).map(Proxies.Out::reason),
+                    server.role() == ServerPlan.Role.FALLBACK,
+                    server.weight().value(),
+                    verdict.map(known -> stages.history().since(id, known).toEpochMilli()),
+                    checked.flatMap(BackendHealth::last)
+                            .flatMap(ProbeResult::failure)
+                            .map(Object::toString),
+                    latency ? Optional.of(stages.recentChecks().micros(id)) : Optional.empty(),
+                    planned.reason(server.backend()).map(any -> true));
+        }
     }
 }

@@ -8,6 +8,9 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.observe.Markup;
+import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** The status page: its files. */
@@ -18,18 +21,31 @@ public class PageResource {
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
+    private static final String NO_VERDICT = "data-is=\"unknown\"><h2 id=\"headline\">Loading</h2>";
+
     private final PageFiles files;
 
-    PageResource(PageFiles files) {
+    private final Stages stages;
+
+    PageResource(PageFiles files, Stages stages) {
+        this.stages = stages;
         this.files = files;
     }
 
-    /** The page. */
+    /** The page, with the verdict in it: the first paint has it, and so has who runs no script. */
     @GET
     @Produces(MediaType.TEXT_HTML)
     @Operation(hidden = true)
     public Response page(@Context Request request) {
-        return file("index.html", request);
+        PageFiles.PageFile empty = named("index.html");
+        OverviewJson overview = OverviewJson.of(stages.overview());
+        String causes = overview.causes().stream()
+                .map(cause -> "<li><strong>%s</strong><p>%s</p><p>%s</p></li>"
+                        .formatted(Markup.text(cause.sentence()), Markup.text(cause.why()), Markup.text(cause.next())))
+                .collect(Collectors.joining());
+        String verdict = "data-is=\"%s\"><h2 id=\"headline\">%s</h2><noscript><ul>%s</ul></noscript>"
+                .formatted(overview.condition().word(), Markup.text(overview.headline()), causes);
+        return file(PageFiles.PageFile.of(empty.type(), empty.content().replace(NO_VERDICT, verdict)), request);
     }
 
     /** What belongs to it. */
@@ -37,11 +53,14 @@ public class PageResource {
     @Path("page/{file}")
     @Operation(hidden = true)
     public Response part(String file, @Context Request request) {
-        return file(file, request);
+        return file(named(file), request);
     }
 
-    private Response file(String name, Request request) {
-        PageFiles.PageFile file = files.of(name).orElseThrow(() -> new NotFoundException("the page has no " + name));
+    private PageFiles.PageFile named(String name) {
+        return files.of(name).orElseThrow(() -> new NotFoundException("the page has no " + name));
+    }
+
+    private static Response file(PageFiles.PageFile file, Request request) {
         Response.ResponseBuilder unchanged = request.evaluatePreconditions(file.tag());
         Response.ResponseBuilder answer =
                 unchanged != null ? unchanged : Response.ok(file.content()).type(file.type());

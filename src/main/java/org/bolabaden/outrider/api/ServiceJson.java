@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.health.BackendHealth;
 import org.bolabaden.outrider.health.Verdict;
+import org.bolabaden.outrider.history.HistoryStage;
+import org.bolabaden.outrider.observe.Traffic;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
@@ -33,6 +35,7 @@ public final class ServiceJson {
      * @param primary who is the primary; absent: it has none
      * @param failovers the last changes of the primary, the newest last; absent: it has none
      * @param discovered how containers' labels brought it; absent: it is written down
+     * @param traffic of the last minute at this node; absent: no proxy tells
      */
     public record Service(
             String name,
@@ -48,7 +51,8 @@ public final class ServiceJson {
             List<Backend> backends,
             Optional<PrimaryJson.Primary> primary,
             Optional<List<PrimaryJson.Failover>> failovers,
-            Optional<DiscoveredJson.Route> discovered) {}
+            Optional<DiscoveredJson.Route> discovered,
+            Optional<Traffic> traffic) {}
 
     /**
      * A backend, what is held of it and what it shall be.
@@ -145,8 +149,9 @@ public final class ServiceJson {
 
     static List<Service> services(Stages stages) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
+        Proxies proxies = stages.proxies();
         return stages.plan().services().values().stream()
-                .map(plan -> service(plan, health, stages))
+                .map(plan -> service(plan, health, proxies, stages))
                 .toList();
     }
 
@@ -155,16 +160,18 @@ public final class ServiceJson {
         var plans = stages.plan().services();
         return HostClaim.find(plans.values().stream().map(ServicePlan::service).toList(), name)
                 .map(found -> plans.get(found.name()))
-                .map(plan -> service(plan, stages.health().snapshot(), stages));
+                .map(plan -> service(plan, stages.health().snapshot(), stages.proxies(), stages));
     }
 
-    private static Service service(ServicePlan plan, Map<BackendId, BackendHealth> health, Stages stages) {
+    private static Service service(
+            ServicePlan plan, Map<BackendId, BackendHealth> health, Proxies proxies, Stages stages) {
         return service(
                 plan,
                 health,
-                stages.proxies().served(plan),
+                proxies.served(plan),
                 Optional.ofNullable(
-                        stages.primaries().statuses().get(plan.service().name())));
+                        stages.primaries().statuses().get(plan.service().name())),
+                Optional.of(stages.history()));
     }
 
     /**
@@ -177,14 +184,16 @@ public final class ServiceJson {
             ServicePlan plan,
             Map<BackendId, BackendHealth> health,
             Proxies.Served served,
-            Optional<PrimaryStatus> primary) {
+            Optional<PrimaryStatus> primary,
+            Optional<HistoryStage> history) {
         var service = plan.service();
         List<Backend> backends = plan.servers().stream()
                 .map(server -> backend(
                         plan,
                         server,
                         served,
-                        Optional.ofNullable(health.get(server.backend().id()))))
+                        Optional.ofNullable(health.get(server.backend().id())),
+                        history))
                 .toList();
         return new Service(
                 service.name().value(),
@@ -200,11 +209,16 @@ public final class ServiceJson {
                 backends,
                 primary.map(PrimaryJson::primary),
                 primary.map(PrimaryJson::failovers),
-                DiscoveredJson.route(service));
+                DiscoveredJson.route(service),
+                history.flatMap(past -> past.traffic(service.name().value())));
     }
 
     private static Backend backend(
-            ServicePlan plan, ServerPlan server, Proxies.Served served, Optional<BackendHealth> known) {
+            ServicePlan plan,
+            ServerPlan server,
+            Proxies.Served served,
+            Optional<BackendHealth> known,
+            Optional<HistoryStage> history) {
         var backend = server.backend();
         BackendHealth health = known.orElseGet(() -> BackendHealth.unverified(Instant.now()));
         Verdict verdict = health.verdict();
@@ -224,7 +238,8 @@ public final class ServiceJson {
                 backend.weight().value(),
                 served.serving(server),
                 served.out(server),
-                known.map(judged -> judged.verdict().since()),
+                known.map(any ->
+                        history.map(past -> past.since(backend.id(), verdict)).orElse(verdict.since())),
                 verdict.reason(),
                 verdict.rule().word(),
                 new Evidence(
@@ -259,8 +274,9 @@ public final class ServiceJson {
 
     static Plan plan(Stages stages) {
         List<PlannedServer> servers = new ArrayList<>();
+        Proxies proxies = stages.proxies();
         stages.plan().services().values().forEach(service -> {
-            Proxies.Served served = stages.proxies().served(service);
+            Proxies.Served served = proxies.served(service);
             service.servers().forEach(server -> servers.add(planned(server, served)));
         });
         return new Plan(stages.plan().sequence(), servers);

@@ -24,7 +24,7 @@ public final class StatusJson {
     /**
      * This sidecar at a glance.
      *
-     * @param status {@code ok}, or {@code degraded}: HAProxy does not answer, files are broken, an
+     * @param status {@code ok}, or {@code degraded}: a proxy does not answer, files are broken, an
      *     output is not live, a service has no backend or is in panic, the node seems cut off, its public records are not as
      *     they should be
      * @param peers the sidecars of the other nodes, and how many answer; absent: there is none
@@ -32,6 +32,7 @@ public final class StatusJson {
      * @param dns how this node's public records stand; absent: it keeps none
      * @param discovery why this node's Traefik cannot be asked what labels give it; absent: it can, or need not
      * @param drains what is drained, without the sessions that are left: {@code /api/v1/drains} has them
+     * @param overview the verdict on top and its causes, those on other nodes too
      */
     public record Status(
             String status,
@@ -48,7 +49,8 @@ public final class StatusJson {
             List<DrainsJson.Drain> drains,
             Optional<DnsJson.Summary> dns,
             Optional<String> discovery,
-            List<ServiceJson.Backend> unhealthy) {}
+            List<ServiceJson.Backend> unhealthy,
+            Optional<OverviewJson> overview) {}
 
     /**
      * The registry that runs, and how it came here.
@@ -115,6 +117,7 @@ public final class StatusJson {
                         .allMatch(service ->
                                 !service.serving().isEmpty() && service.panic().isEmpty())
                 && (!haproxy.configured() || haproxy.up())
+                && stages.traefik().silence().isEmpty()
                 && isSettled(stages)
                 && stages.health().isolation().isEmpty()
                 && stages.discovery().status().fault().isEmpty()
@@ -136,7 +139,8 @@ public final class StatusJson {
                 stages.discovery().status().fault(),
                 backends.stream()
                         .filter(backend -> !backend.up() && !isAbsent(backend))
-                        .toList());
+                        .toList(),
+                Optional.of(OverviewJson.of(stages.overview())));
     }
 
     /** Whether its node has no container of it now, which is nothing to worry about. */

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
 import org.bolabaden.outrider.observe.LibraryLog;
@@ -15,13 +16,17 @@ public final class CommandLineInterface {
     public static int execute(String... args) {
         // "run" has its own way, from when it has an event log.
         LibraryLog.silence();
-        CommandLine line = new CommandLine(new OutriderCommand());
+        OutriderCommand root = new OutriderCommand();
+        CommandLine line = new CommandLine(root);
         ControlCodes codes = ControlCodes.secret();
         line.setOut(new CommandOutput(System.out, codes));
         line.setErr(new CommandOutput(System.err, codes));
         Help.colour(line, codes);
         line.setExecutionExceptionHandler((failure, command, parsed) -> {
-            String message = message(failure);
+            String message = failure instanceof SidecarClient.NotRunningException && !Files.isDirectory(root.config())
+                    ? "outrider: there is no directory " + root.config()
+                            + ": name the one with watcher.yaml by --config or OUTRIDER_CONFIG"
+                    : message(failure);
             command.getErr().println(message);
             if (wantsJson(parsed)) {
                 command.getOut().println(JsonNodeFactory.instance.objectNode().put("error", message));

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
  * its stream, which has those from now on. When the stream breaks, the list tells what was missed.
  */
 final class EventFeed {
+    private static final int LISTED = 1_000;
     private static final int REMEMBERED = 4_000;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -34,7 +35,11 @@ final class EventFeed {
 
     /** Those that it remembers, that many at the most. */
     void recent(int limit) throws IOException {
-        client.get("/api/v1/events?limit=" + limit).forEach(this::pass);
+        JsonNode all = client.get("/api/v1/events?limit=" + LISTED);
+        for (int i = 0; i < all.size(); i++) {
+            // The older ones are no news later either.
+            pass(all.get(i), i >= all.size() - limit);
+        }
     }
 
     /** Those that come, until the program ends. */
@@ -56,7 +61,7 @@ final class EventFeed {
     /** Passes on what the stream has; returns why it ended. */
     private String stream() {
         try {
-            client.follow("/api/v1/events", this::pass);
+            client.follow("/api/v1/events", event -> pass(event, true));
             return "the sidecar ended the stream";
         } catch (IOException gone) {
             return String.valueOf(gone.getMessage());
@@ -65,19 +70,21 @@ final class EventFeed {
 
     private boolean caughtUp() {
         try {
-            recent(1_000);
+            recent(LISTED);
             return true;
         } catch (IOException gone) {
             return false;
         }
     }
 
-    private synchronized void pass(JsonNode event) {
+    private synchronized void pass(JsonNode event, boolean wanted) {
         if (seen.add(event.toString())) {
             if (seen.size() > REMEMBERED) {
                 seen.remove(seen.iterator().next());
             }
-            listener.accept(event);
+            if (wanted) {
+                listener.accept(event);
+            }
         }
     }
 }

@@ -65,6 +65,7 @@ final class EventsCommand extends JsonCommand {
                 terminal::remark);
         feed.recent(filter.isNarrow() ? ALL : USUAL);
         if (follow) {
+            ReaderWatch.start();
             feed.follow();
         }
         return FINE;

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.bolabaden.outrider.api.ServiceJson;
 import org.bolabaden.outrider.api.StatusJson;
+import org.bolabaden.outrider.drain.TargetParser;
 import org.bolabaden.outrider.health.BackendHealth;
 import org.bolabaden.outrider.health.Isolation;
 import org.bolabaden.outrider.health.Thresholds;
@@ -41,7 +42,7 @@ final class ExplainCommand extends JsonCommand {
         } catch (SidecarClient.NotRunningException notRunning) {
             Service found = HostClaim.find(configured.registry().services().values(), host)
                     .orElseThrow(
-                            () -> new IOException("no service or alias '" + host + "' in the registry", notRunning));
+                            () -> new IOException(TargetParser.noService(host, configured.registry()), notRunning));
             terminal().remark("no sidecar runs here, so each backend is checked once now:");
             told = Json.tree(checkNow(configured, found, terminal().err()));
         }
@@ -71,6 +72,7 @@ final class ExplainCommand extends JsonCommand {
                 Objects.requireNonNull(plan.services().get(service.name())),
                 health,
                 Proxies.Served.AS_PLANNED,
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -4,7 +4,9 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +23,10 @@ final class FullScreen implements AutoCloseable {
     private static final String HOME = "H";
     private static final String REST_OF_SCREEN = "J";
     private static final Pattern STTY = Pattern.compile("([0-9]{1,5}) ([0-9]{1,5})\\s*");
+    private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
+    private static final Pattern SIGN = Pattern.compile(COLOUR.pattern() + "|.");
+    private static final Pattern WORD = Pattern.compile(" *+[^ ]+");
+    private static final String GOES_ON = "      ";
     private static final Size USUAL = new Size(24, 80);
 
     private final Terminal terminal;
@@ -62,39 +68,51 @@ final class FullScreen implements AutoCloseable {
         return lines > 0 && columns > 0 ? new Size(lines, columns) : USUAL;
     }
 
-    /** Shows these lines and nothing else; each is cut where the window ends. Nothing is shown once it was given back. */
+    /** Shows these lines and nothing else, as many as there is room for. Nothing is shown once it was given back. */
     synchronized void show(List<String> lines, Size size) {
         if (closed) {
             return;
         }
-        StringBuilder text = new StringBuilder(terminal.codes().of(HOME));
+        // The last frame may have ended within a colour.
+        StringBuilder text = new StringBuilder(terminal.codes().of(HOME) + terminal.faint(""));
         for (int i = 0; i < Math.min(lines.size(), size.lines()); i++) {
             text.append(i == 0 ? "" : "\r\n")
-                    .append(cut(terminal.codes().printable(lines.get(i)), size.columns()))
+                    .append(lines.get(i))
                     .append(terminal.codes().of(ControlCodes.REST_OF_LINE));
         }
         write(text.append(terminal.codes().of(REST_OF_SCREEN)).toString());
     }
 
-    /** The line with so many columns at the most; sequences that colour take none, and are kept. */
-    static String cut(String line, int columns) {
-        StringBuilder text = new StringBuilder(line.length());
-        int column = 0;
-        for (int i = 0; i < line.length(); ) {
-            int end = line.charAt(i) == '\u001b' ? line.indexOf('m', i) + 1 : 0;
-            if (end > 0) {
-                text.append(line, i, end);
-                i = end;
-                continue;
+    /**
+     * The line, broken between words where it can be. The last column stays free: to clear the rest of a full line would clear that one too.
+     * Sequences that colour take no room.
+     */
+    static List<String> wrap(String line, int columns) {
+        int room = Math.max(2 * GOES_ON.length(), columns - 1);
+        List<String> lines = new ArrayList<>();
+        StringBuilder text = new StringBuilder();
+        for (String word : WORD.matcher(line.replace('\t', ' '))
+                .results()
+                .map(MatchResult::group)
+                .toList()) {
+            int width = width(word);
+            for (String part : width > room - GOES_ON.length()
+                    ? SIGN.matcher(word).results().map(MatchResult::group).toList()
+                    : List.of(word)) {
+                boolean fits = width(text) + width(part) <= room;
+                if (!fits) {
+                    lines.add(text.toString());
+                    text = new StringBuilder(GOES_ON);
+                }
+                text.append(fits ? part : part.stripLeading());
             }
-            int point = line.codePointAt(i);
-            if (column < columns && !Character.isISOControl(point)) {
-                text.appendCodePoint(point);
-                column++;
-            }
-            i += Character.charCount(point);
         }
-        return text.toString();
+        lines.add(text.toString());
+        return lines;
+    }
+
+    private static int width(CharSequence text) {
+        return (int) COLOUR.matcher(text).replaceAll("").codePoints().count();
     }
 
     private void steer(List<String> codes) {

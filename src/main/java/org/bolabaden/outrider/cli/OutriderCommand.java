@@ -22,6 +22,7 @@ import picocli.CommandLine.ScopeType;
             ProbeCommand.class,
             StatusCommand.class,
             ExplainCommand.class,
+            IncidentsCommand.class,
             DiscoveredCommand.class,
             ImportCommand.class,
             FailoversCommand.class,

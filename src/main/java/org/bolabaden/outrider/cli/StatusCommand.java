@@ -3,15 +3,28 @@ package org.bolabaden.outrider.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.api.OverviewJson;
 import org.bolabaden.outrider.api.ServiceJson;
 import org.bolabaden.outrider.api.StatusJson;
+import org.bolabaden.outrider.history.Incident;
+import org.bolabaden.outrider.history.Uptime;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code outrider status}: what the sidecar on this node sees and does. */
 @Command(name = "status", description = "Shows what is up and who serves what, as this node sees it.")
 final class StatusCommand extends JsonCommand {
     private static final long REFRESH_MS = 1_000;
+
+    @Parameters(arity = "0..1", paramLabel = "SERVICE", description = "Only this one, with its uptime and incidents")
+    private @Nullable String service;
+
+    @Option(names = "--failed", description = "Only the services that have trouble")
+    private boolean failed;
 
     @Option(
             names = {"-w", "--watch"},
@@ -32,9 +45,12 @@ final class StatusCommand extends JsonCommand {
             return live(terminal, client);
         }
         if (watch && terminal.people() && !json()) {
-            new StatusWatch(terminal, client).run();
+            new StatusWatch(terminal, client, shown(client)).run();
         }
         int exit = show(client);
+        if (watch) {
+            ReaderWatch.start();
+        }
         while (watch) {
             Thread.sleep(REFRESH_MS);
             try {
@@ -57,11 +73,47 @@ final class StatusCommand extends JsonCommand {
         }
     }
 
+    private Predicate<ServiceJson.Service> shown(SidecarClient client) throws IOException {
+        if (service == null) {
+            return one -> !failed || StatusTable.hasTrouble(one);
+        }
+        String name = named(client, service).name();
+        return one -> one.name().equals(name);
+    }
+
+    private static ServiceJson.Service named(SidecarClient client, String name) throws IOException {
+        return client.get("/api/v1/services/" + SidecarClient.encode(name), ServiceJson.Service.class);
+    }
+
+    private int show(SidecarClient client, ServiceJson.Service one) throws IOException {
+        StatusJson.Status status = client.get("/api/v1/status", StatusJson.Status.class);
+        List<Uptime> uptime = IncidentsCommand.uptime(client, one.name());
+        List<Incident> incidents =
+                client.list("/api/v1/incidents?limit=5&about=" + SidecarClient.encode(one.name()), Incident.class);
+        Optional<OverviewJson> hitBy = status.overview()
+                .map(all -> all.takingDown(one.name()))
+                .filter(own -> !own.causes().isEmpty());
+        return tell(one, !one.serving().isEmpty() && hitBy.isEmpty(), terminal -> {
+            StatusTable.printIsolation(terminal, status.isolation());
+            hitBy.ifPresent(own -> OverviewText.printCauses(terminal, own, Integer.MAX_VALUE));
+            new StatusTable(status, List.of(one)).printServices(terminal);
+            terminal.say("");
+            uptime.stream().limit(1).map(OverviewText::uptime).forEach(terminal::say);
+            OverviewText.printIncidents(terminal, incidents);
+        });
+    }
+
     private int show(SidecarClient client) throws IOException {
+        if (service != null) {
+            return show(client, named(client, service));
+        }
         JsonNode told = client.get("/api/v1/status");
         StatusJson.Status status = Json.read(told, StatusJson.Status.class);
         List<ServiceJson.Service> services =
                 json() ? List.of() : client.list("/api/v1/services", ServiceJson.Service.class);
-        return tell(told, status.status().equals("ok"), terminal -> StatusTable.print(terminal, status, services));
+        return tell(
+                told,
+                status.status().equals("ok"),
+                new StatusTable(status, services.stream().filter(shown(client)).toList())::print);
     }
 }

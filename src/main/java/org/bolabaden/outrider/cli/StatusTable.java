@@ -3,28 +3,71 @@ package org.bolabaden.outrider.cli;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.api.DnsJson;
 import org.bolabaden.outrider.api.ServiceJson.Backend;
 import org.bolabaden.outrider.api.ServiceJson.Service;
 import org.bolabaden.outrider.api.StatusJson;
 import org.bolabaden.outrider.health.Isolation;
+import org.bolabaden.outrider.observe.Traffic;
 
 /** The status as a table for people: a line a backend, under its service. */
 final class StatusTable {
-    private StatusTable() {}
+    private static final int MOST_CAUSES = 10;
+    private static final String HEADING = "SERVICE, BACKEND";
 
-    static void print(Terminal terminal, StatusJson.Status status, List<Service> services) {
-        printHead(terminal, status);
-        services.forEach(service -> {
-            terminal.out().println();
-            printService(terminal, service);
-        });
+    private final StatusJson.Status status;
+    private final List<Service> services;
+    private final String row;
+
+    StatusTable(StatusJson.Status status, List<Service> services) {
+        this.status = status;
+        this.services = services.stream()
+                .sorted(Comparator.comparingInt(one -> one.serving().isEmpty() ? 0 : hasTrouble(one) ? 1 : 2))
+                .toList();
+        int widest = services.stream()
+                .flatMap(one -> one.backends().stream().map(backend -> name(one, backend)))
+                .mapToInt(String::length)
+                .reduce(HEADING.length(), Math::max);
+        row = "%-" + widest + "s  %-10s %-5s %6s %9s %4s  %s";
     }
 
-    /** What holds of the node. */
-    static void printHead(Terminal terminal, StatusJson.Status status) {
+    /** Those that nobody serves, then those with trouble; else in the order of the registry. */
+    List<Service> services() {
+        return services;
+    }
+
+    static boolean hasTrouble(Service service) {
+        return service.serving().isEmpty()
+                || service.panic().isPresent()
+                || service.backends().stream().anyMatch(StatusTable::isTrouble);
+    }
+
+    private static boolean isTrouble(Backend backend) {
+        return !backend.up() && !StatusJson.isAbsent(backend) && backend.muted().isEmpty();
+    }
+
+    void print(Terminal terminal) {
+        printHead(terminal, MOST_CAUSES);
+        if (!services.isEmpty()) {
+            terminal.say("");
+            printServices(terminal);
+        }
+    }
+
+    void printServices(Terminal terminal) {
+        printHeadings(terminal);
+        services.forEach(service -> printService(terminal, service));
+    }
+
+    void printHeadings(Terminal terminal) {
+        terminal.say(terminal.faint(row.formatted(HEADING, "HEALTH", "STATE", "WEIGHT", "CHECK", "FOR", "WHY")));
+    }
+
+    /** The verdict, what holds of the node, and so many causes. */
+    void printHead(Terminal terminal, int causes) {
+        status.overview().ifPresent(overview -> OverviewText.printHeadline(terminal, overview));
         PrintWriter out = terminal.out();
         StatusJson.RegistryStatus registry = status.registry();
         out.printf(
@@ -39,42 +82,26 @@ final class StatusTable {
                         .map(peers -> "  peers "
                                 + (peers.healthy() == peers.total() ? count(peers) : terminal.bad(count(peers))))
                         .orElse(""));
-        registry.error().ifPresent(why -> {
-            out.println(terminal.bad("an earlier registry runs, because the files cannot be used:"));
-            out.println(why.indent(2).stripTrailing());
-        });
+
         registry.commit()
                 .ifPresent(commit -> out.println(terminal.faint("commit " + commit + " of branch "
                         + registry.branch().orElse("") + ", fetched "
                         + registry.fetchedAt().map(Instant::toString).orElse("never"))));
-        registry.remoteError().ifPresent(why -> out.println(terminal.bad("git fetch failed: " + why)));
-        registry.conflicts()
-                .forEach(copy ->
-                        out.println(terminal.bad(copy + " is a conflict copy of Syncthing and is not read: merge"
-                                + " it into the original, then delete it")));
-        printIsolation(terminal, status.isolation());
         status.drains().forEach(drain -> out.println(terminal.strong(DrainText.sentence(drain))));
-        status.dns()
-                .flatMap(DnsJson.Summary::reason)
-                .ifPresent(why -> out.println(terminal.bad("public DNS records: " + why)));
-        status.discovery().ifPresent(why -> out.println(terminal.bad(why)));
-        status.outputs().forEach(output -> printOutput(terminal, output));
+        status.outputs().stream()
+                .filter(output -> output.state().equals("live"))
+                .forEach(output -> output.reason().ifPresent(note -> out.println(output.output() + ": " + note)));
+        status.overview()
+                .ifPresentOrElse(
+                        overview -> OverviewText.printCauses(terminal, overview, causes),
+                        () -> terminal.remark(
+                                "an earlier release of Outrider runs, which names no causes: restart it, or see 'outrider status --json'"));
     }
 
     /** Prints that the node seems cut off. */
     static void printIsolation(Terminal terminal, Optional<Isolation> isolation) {
         isolation.ifPresent(cut ->
                 terminal.say(terminal.bad("this node seems cut off since " + cut.since() + ": " + cut.reason())));
-    }
-
-    /** One that is live needs no line. */
-    private static void printOutput(Terminal terminal, StatusJson.Output output) {
-        String reason = output.reason().orElse("");
-        if (!output.state().equals("live")) {
-            terminal.say(terminal.bad(output.output() + " is " + output.state() + ": " + reason));
-        } else if (!reason.isEmpty()) {
-            terminal.say(output.output() + ": " + reason);
-        }
     }
 
     private static String haproxy(Terminal terminal, StatusJson.HaproxyStatus haproxy) {
@@ -92,36 +119,49 @@ final class StatusTable {
     }
 
     /** A service, and a line for each of its backends. */
-    static void printService(Terminal terminal, Service service) {
+    void printService(Terminal terminal, Service service) {
         String name = service.name() + service.port().map(port -> ":" + port).orElse("");
-        terminal.say(service.serving().isEmpty() ? terminal.bad(name + down(service)) : terminal.strong(name));
+        terminal.say((service.serving().isEmpty() ? terminal.bad(name + down(service)) : terminal.strong(name))
+                + traffic(service));
         printNotes(terminal, service.panic(), service.muted());
         service.discovered().ifPresent(route -> terminal.say(terminal.faint("  " + DiscoveredCommand.origin(route))));
         PrimaryText.summary(terminal, service);
         service.backends().forEach(backend -> {
-            String row = "  %-42s %-10s %-6s %6s  %9s  %s  %s"
-                    .formatted(
-                            (backend.serving() ? "→ " : "  ")
-                                    + backend.backend()
-                                    + (backend.local() ? " (local)" : "")
-                                    + (PrimaryText.isPrimary(service, backend.backend()) ? " (primary)" : ""),
-                            backend.out().isPresent() ? "out" : backend.status(),
-                            backend.state(),
-                            backend.weight(),
-                            backend.lastCheck()
-                                    .map(check -> "%.1f ms".formatted(check.totalMs()))
-                                    .orElse("-"),
-                            since(backend),
-                            reason(backend));
-            terminal.say(coloured(terminal, backend, row));
+            boolean unseen = status.isolation().isPresent() && !backend.local();
+            String line = row.formatted(
+                    name(service, backend),
+                    unseen ? "unknown" : backend.out().isPresent() ? "out" : backend.status(),
+                    backend.state(),
+                    backend.weight(),
+                    backend.lastCheck()
+                            .map(check -> "%.1f ms".formatted(check.totalMs()))
+                            .orElse("-"),
+                    since(backend),
+                    reason(backend));
+            terminal.say(unseen ? line : coloured(terminal, backend, line));
         });
+    }
+
+    private static String name(Service service, Backend backend) {
+        return (backend.serving() ? "  → " : "    ")
+                + backend.backend()
+                + (backend.local() ? " (local)" : "")
+                + (PrimaryText.isPrimary(service, backend.backend()) ? " (primary)" : "");
+    }
+
+    private static String traffic(Service service) {
+        return service.traffic()
+                .filter(counted -> !counted.equals(Traffic.NONE))
+                .map(counted -> "  %d requests and %d errors in the last minute, %d sessions"
+                        .formatted(counted.requests(), counted.errors(), counted.sessions()))
+                .orElse("");
     }
 
     private static String coloured(Terminal terminal, Backend backend, String row) {
         if (StatusJson.isAbsent(backend)) {
             return terminal.faint(row);
         }
-        return !backend.up() ? terminal.bad(row) : backend.serving() ? terminal.good(row) : row;
+        return isTrouble(backend) ? terminal.bad(row) : backend.serving() ? terminal.good(row) : row;
     }
 
     /** That nobody serves it, and why, as the end of a sentence. */
@@ -153,9 +193,7 @@ final class StatusTable {
     /** How long ago the verdict came to its status. */
     static String since(Backend backend) {
         return backend.since()
-                .map(since -> Math.max(0, Duration.between(since, Instant.now()).toSeconds()))
-                .map(seconds ->
-                        seconds < 120 ? seconds + "s" : seconds < 7_200 ? seconds / 60 + "m" : seconds / 3_600 + "h")
+                .map(since -> OverviewText.lasting(Duration.between(since, Instant.now())))
                 .orElse("-");
     }
 }

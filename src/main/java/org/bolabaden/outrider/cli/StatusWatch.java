@@ -3,6 +3,7 @@ package org.bolabaden.outrider.cli;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.api.ServiceJson;
 import org.bolabaden.outrider.api.StatusJson;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +14,11 @@ final class StatusWatch {
 
     private final Terminal terminal;
     private final SidecarClient client;
+    private final Predicate<ServiceJson.Service> wanted;
     private @Nullable WatchedStatus last;
 
-    StatusWatch(Terminal terminal, SidecarClient client) {
+    StatusWatch(Terminal terminal, SidecarClient client, Predicate<ServiceJson.Service> wanted) {
+        this.wanted = wanted;
         this.terminal = terminal;
         this.client = client;
     }
@@ -36,12 +39,17 @@ final class StatusWatch {
         try {
             last = new WatchedStatus(
                     client.get("/api/v1/status", StatusJson.Status.class),
-                    client.list("/api/v1/services", ServiceJson.Service.class),
+                    client.list("/api/v1/services", ServiceJson.Service.class).stream()
+                            .filter(wanted)
+                            .toList(),
                     Instant.now());
         } catch (IOException failed) {
             gone = String.valueOf(failed.getMessage());
         }
         WatchedStatus shown = last;
-        return shown == null ? List.of(terminal.bad(gone)) : shown.lines(terminal, size, gone, Instant.now());
+        String why = gone;
+        return shown == null
+                ? terminal.wrapped(into -> into.say(terminal.bad(why)), size.columns())
+                : shown.lines(terminal, size, gone, Instant.now());
     }
 }

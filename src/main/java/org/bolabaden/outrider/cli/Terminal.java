@@ -60,13 +60,16 @@ record Terminal(
         return wish != null && !wish.isEmpty();
     }
 
-    /** What that prints, as lines. */
-    List<String> lines(Consumer<Terminal> printing) {
+    /** What that prints, as lines that fit into so many columns. */
+    List<String> wrapped(Consumer<Terminal> printing, int columns) {
         StringWriter text = new StringWriter();
         try (PrintWriter into = new PrintWriter(text)) {
             printing.accept(new Terminal(into, into, people, errPeople, colours, codes));
         }
-        return text.toString().lines().toList();
+        return text.toString()
+                .lines()
+                .flatMap(line -> FullScreen.wrap(codes.printable(line), columns).stream())
+                .toList();
     }
 
     /** A line of what was asked for. */
@@ -99,6 +102,10 @@ record Terminal(
 
     String bad(String text) {
         return paint("31", text);
+    }
+
+    String doubtful(String text) {
+        return paint("33", text);
     }
 
     String faint(String text) {

@@ -245,6 +245,11 @@ public final class DiscoveryStage implements Stage {
         return new DiscoveryStatus(true, traefik.seen().home(), traefik.fault(), offered, advice);
     }
 
+    /** Why this node's Traefik is held for dead; empty: it answers, or is not asked. */
+    public Optional<String> traefikSilence() {
+        return files.get().settings().discovery().flatMap(any -> traefik.silence());
+    }
+
     /** The least time between two checks of a healthy backend; empty: its own interval. Quick. */
     public Optional<Duration> pace(BackendId backend) {
         return Optional.ofNullable(pace.least().get(backend.service()));

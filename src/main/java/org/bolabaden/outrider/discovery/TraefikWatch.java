@@ -66,6 +66,7 @@ final class TraefikWatch implements AutoCloseable {
     private OfferHistory history;
     private int failures;
     private volatile Optional<String> fault = Optional.empty();
+    private volatile boolean silent;
 
     /**
      * What came of the last look that succeeded.
@@ -208,6 +209,11 @@ final class TraefikWatch implements AutoCloseable {
         }
     }
 
+    /** Why it is held for dead; empty: something answers there. */
+    Optional<String> silence() {
+        return fault.filter(any -> silent).map(any -> "nothing answers where its API should");
+    }
+
     /** As it was set; else beside the metrics, which may have an entry point of their own, or where it usually is. */
     private static List<TraefikApi> places(DiscoverySettings wanted, NodeSettings.Traefik traefik) {
         return wanted.traefik()
@@ -227,11 +233,14 @@ final class TraefikWatch implements AutoCloseable {
                 .filter(known -> places.remove(known) || (!set && known.key().isPresent()))
                 .ifPresent(places::addFirst);
         List<String> faults = new ArrayList<>();
+        // A place that was guessed, and never answered, says nothing of Traefik.
+        boolean nobody = set || answering.isPresent();
         for (TraefikApi place : places) {
             try {
                 return read(place, now);
             } catch (IOException gone) {
                 faults.add(place + ": " + gone.getMessage());
+                nobody &= TraefikApi.isSilence(gone);
             }
         }
         if (!set) {
@@ -241,10 +250,12 @@ final class TraefikWatch implements AutoCloseable {
                     return read(own.get(), now);
                 }
             } catch (IOException gone) {
+                nobody = TraefikApi.isSilence(gone);
                 faults.add("by a router of Outrider's own, which needs 'api: {}' in Traefik's settings: "
                         + gone.getMessage());
             }
         }
+        silent = nobody;
         throw new IOException(String.join(", ", faults));
     }
 

@@ -2,14 +2,19 @@ package org.bolabaden.outrider.drain;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.registry.Backend;
+import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.registry.ServiceName;
+import org.bolabaden.outrider.registry.yaml.NearestName;
 
 /**
  * Finds what an operator means by {@code NODE}, {@code SERVICE} or {@code SERVICE/HOST:PORT}. Case does not matter, an
@@ -53,12 +58,33 @@ public record TargetParser(Registry registry, Optional<DrainTarget.Kind> kind) {
                 : named;
         return switch (found.size()) {
             case 0 ->
-                new Unknown("no node, service or backend '" + shown(text) + "' in the registry; nodes: " + nodeNames());
+                new Unknown("no node, service or backend '" + shown(text) + "' in the registry; nodes: " + nodeNames()
+                        + suggestion(text, Stream.concat(names().stream().map(NodeName::value), serviceNames(registry)))
+                                .orElse(""));
             case 1 -> new Found(found.getFirst());
             default ->
                 new Ambiguous(
                         "'" + shown(text) + "' is " + told(found) + ": say which, with kind=node or kind=service");
         };
+    }
+
+    /** That no service has that name, and which one may be meant. */
+    public static String noService(String text, Registry registry) {
+        return "no service or alias '" + shown(text) + "' in the registry"
+                + suggestion(text, serviceNames(registry)).orElse("");
+    }
+
+    private static Stream<String> serviceNames(Registry registry) {
+        return registry.services().keySet().stream().map(ServiceName::value);
+    }
+
+    /** By the part before the first dot: what follows is the same in most names, and would make all of them near. */
+    private static Optional<String> suggestion(String text, Stream<String> names) {
+        Map<String, List<String>> byLabel = names.filter(name -> !HostName.isAddress(name))
+                .collect(Collectors.groupingBy(name -> name.split("\\.", 2)[0], TreeMap::new, Collectors.toList()));
+        return NearestName.of(text.split("\\.", 2)[0], List.copyOf(byLabel.keySet()))
+                .map(byLabel::get)
+                .map(alike -> "; did you mean '" + NearestName.of(text, alike).orElse(alike.getFirst()) + "'?");
     }
 
     private static String shown(String text) {

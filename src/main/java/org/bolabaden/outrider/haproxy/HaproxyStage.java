@@ -2,19 +2,23 @@ package org.bolabaden.outrider.haproxy;
 
 import java.io.IOException;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.MetricsWriter;
+import org.bolabaden.outrider.observe.Traffic;
 import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.Stage;
 import org.bolabaden.outrider.render.Proxy;
 
@@ -76,6 +80,20 @@ public final class HaproxyStage implements Stage {
     /** What HAProxy was when last read; empty: it does not answer. */
     public Optional<ActualState> actual() {
         return applier.actual();
+    }
+
+    /** Whether it was asked, and does not answer. */
+    public boolean isSilent() {
+        return applier.isSilent();
+    }
+
+    /** What its worker has counted of those services, as far as it has them. */
+    public Map<String, Traffic> traffic(Set<ServiceName> services) {
+        Map<String, Traffic> all = new HashMap<>();
+        applier.statistics()
+                .ifPresent(read -> services.forEach(
+                        service -> read.of(service).ifPresent(totals -> all.put(service.value(), totals.traffic()))));
+        return all;
     }
 
     /** Who gets new sessions from it. */

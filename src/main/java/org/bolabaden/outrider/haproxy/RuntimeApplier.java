@@ -179,6 +179,10 @@ public final class RuntimeApplier implements Stage {
         return now == null && before != null ? new ServedByHaproxy(Optional.empty(), before, alone) : Proxies.SILENT;
     }
 
+    boolean isSilent() {
+        return read == null && lost != null;
+    }
+
     /** Whether this worker was read to be as a plan wanted it, whatever has been planned since. */
     boolean followed(long pid) {
         return followedBy == pid;

@@ -26,7 +26,19 @@ import org.jspecify.annotations.Nullable;
  * @param binding whose servers are whose, as last known
  * @param alone whether no other proxy is given files, so that a tcp service which HAProxy lacks is served by nobody
  */
-record ServedByHaproxy(Optional<ActualState> actual, ServerMapping binding, boolean alone) implements Proxies {
+record ServedByHaproxy(
+        Optional<ActualState> actual, ServerMapping binding, boolean alone, Map<String, List<ServerState>> byBackend)
+        implements Proxies {
+    ServedByHaproxy(Optional<ActualState> actual, ServerMapping binding, boolean alone) {
+        this(
+                actual,
+                binding,
+                alone,
+                actual.stream()
+                        .flatMap(now -> now.servers().values().stream())
+                        .collect(Collectors.groupingBy(server -> server.ref().backend())));
+    }
+
     @Override
     public Served served(ServicePlan service) {
         String backend = binding.backends().get(service.service().name());
@@ -63,11 +75,12 @@ record ServedByHaproxy(Optional<ActualState> actual, ServerMapping binding, bool
     }
 
     /** Who of a backend's servers gets the next session, an operator's own included. */
-    private static Set<ServerRef> chosen(String backend, ActualState now, Set<ServerRef> standby) {
+    private Set<ServerRef> chosen(String backend, ActualState now, Set<ServerRef> standby) {
         List<ServerState> active = new ArrayList<>();
         List<ServerState> backups = new ArrayList<>();
-        now.servers().forEach((ref, server) -> {
-            if (ref.backend().equals(backend) && server.serving() && !server.stopping()) {
+        byBackend.getOrDefault(backend, List.of()).forEach(server -> {
+            ServerRef ref = server.ref();
+            if (server.serving() && !server.stopping()) {
                 (standby.contains(ref) || now.backup(ref) ? backups : active).add(server);
             }
         });

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.haproxy;
 
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.observe.Traffic;
 
 /**
  * What HAProxy counts of the traffic, in one row of its statistics or in several together. Pure.
@@ -50,6 +51,11 @@ record TrafficTotals(
                 row.number("wredis"),
                 row.number("ctime"),
                 row.number("rtime"));
+    }
+
+    /** Over HTTP a connection that fails is answered with 503, and counted there. */
+    Traffic traffic() {
+        return new Traffic(requests, http ? responses5xx : connectErrors + responseErrors, sessions);
     }
 
     private TrafficTotals plus(TrafficTotals other) {

@@ -138,6 +138,7 @@ public final class EventNames {
             "state_not_written",
             "state_unreadable",
             "state_written",
+            "status_page_failed",
             "stopping",
             "systemd_notify_failed",
             "thread_stuck",
@@ -146,8 +147,10 @@ public final class EventNames {
             "token_unreadable",
             "traefik_api_failed",
             "traefik_api_recovered",
+            "traefik_down",
             "traefik_metrics_failed",
-            "traefik_metrics_recovered");
+            "traefik_metrics_recovered",
+            "traefik_up");
 
     private EventNames() {}
 }

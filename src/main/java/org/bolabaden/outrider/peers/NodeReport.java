@@ -31,6 +31,7 @@ import org.bolabaden.outrider.registry.Registry;
  * @param sees whether it reaches each of its peers
  * @param offers what its Traefik has for the others; empty: it does not tell
  * @param containers what others reach at ports that its containers publish
+ * @param deadProxies why each of its proxies that it holds for dead is, by name
  */
 public record NodeReport(
         NodeName node,
@@ -44,7 +45,8 @@ public record NodeReport(
         Map<DrainId, RemainingSessions> left,
         Map<NodeName, Boolean> sees,
         Optional<NodeOffers> offers,
-        List<PublishedService> containers) {
+        List<PublishedService> containers,
+        Map<String, String> deadProxies) {
     public NodeReport {
         containers = List.copyOf(containers);
         notUp = Map.copyOf(notUp);
@@ -76,7 +78,8 @@ public record NodeReport(
                 left,
                 sees,
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Map.of());
     }
 
     /**
@@ -88,10 +91,10 @@ public record NodeReport(
                 && (!other.isDiscovered() || backends == other.backends().size());
     }
 
-    /** The same, with what its Traefik and its containers have for the others. */
-    public NodeReport offering(Optional<NodeOffers> now, List<PublishedService> published) {
+    /** The same, with what its Traefik and its containers have for the others, and the proxies that are dead. */
+    public NodeReport offering(Optional<NodeOffers> now, List<PublishedService> published, Map<String, String> dead) {
         return new NodeReport(
-                node, software, registry, loaded, isolated, backends, notUp, drains, left, sees, now, published);
+                node, software, registry, loaded, isolated, backends, notUp, drains, left, sees, now, published, dead);
     }
 
     /**
@@ -157,12 +160,25 @@ public record NodeReport(
                 rounded,
                 Map.of(),
                 offers,
-                containers);
+                containers,
+                deadProxies);
     }
 
     /** The same, of the node by the name that is known here. */
     NodeReport of(NodeName known) {
         return new NodeReport(
-                known, software, registry, loaded, isolated, backends, notUp, drains, left, sees, offers, containers);
+                known,
+                software,
+                registry,
+                loaded,
+                isolated,
+                backends,
+                notUp,
+                drains,
+                left,
+                sees,
+                offers,
+                containers,
+                deadProxies);
     }
 }

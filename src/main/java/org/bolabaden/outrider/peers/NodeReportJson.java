@@ -16,6 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.OffersJson;
 import org.bolabaden.outrider.docker.PublishedServicesJson;
 import org.bolabaden.outrider.drain.Drain;
@@ -39,6 +42,7 @@ public final class NodeReportJson {
     private static final int LONGEST_PROBLEM = 300;
     private static final String DISCOVERED = "discovered";
     private static final String CONTAINERS = "containers";
+    private static final String DEAD_PROXIES = "dead_proxies";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private NodeReportJson() {}
@@ -75,6 +79,8 @@ public final class NodeReportJson {
         if (!view.containers().isEmpty()) {
             PublishedServicesJson.write(view.containers(), root.putArray(CONTAINERS));
         }
+        new TreeMap<>(view.deadProxies())
+                .forEach((proxy, why) -> root.withObjectProperty(DEAD_PROXIES).put(proxy, why));
         return root.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -113,7 +119,12 @@ public final class NodeReportJson {
                 left(root.path("in_force")),
                 sees(root.path("peers")),
                 OffersJson.read(root.path(DISCOVERED)),
-                PublishedServicesJson.read(root.path(CONTAINERS)));
+                PublishedServicesJson.read(root.path(CONTAINERS)),
+                Stream.of("HAProxy", "Traefik")
+                        .filter(root.path(DEAD_PROXIES)::has)
+                        .collect(Collectors.toMap(
+                                proxy -> proxy,
+                                proxy -> text(root.path(DEAD_PROXIES).path(proxy)))));
     }
 
     private static String text(JsonNode node) {

@@ -4,14 +4,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.bolabaden.outrider.drain.DrainTarget;
+import org.bolabaden.outrider.drain.Drains;
 import org.bolabaden.outrider.observe.Event;
 
 /** What is worth telling of a change in the fleet. Pure. */
 public final class PeerEvents {
     private PeerEvents() {}
 
-    /** The events of the change from one snapshot to the next. */
-    public static List<Event> between(Peers before, Peers after, Instant now) {
+    /** The events of the change from one snapshot to the next; a node that is drained may go without waking anybody. */
+    public static List<Event> between(Peers before, Peers after, Drains drains, Instant now) {
         List<Event> events = new ArrayList<>();
         for (Peer member : after.members()) {
             Peer.Contact was = before.of(member.node()).map(Peer::contact).orElse(Peer.Contact.UNKNOWN);
@@ -19,10 +21,13 @@ public final class PeerEvents {
                 continue;
             }
             if (member.contact() == Peer.Contact.DOWN) {
-                events.add(Event.warn("peer_down")
+                Event down = Event.warn("peer_down")
                         .reason("the sidecar of " + member.node() + " does not answer: "
                                 + member.fault().orElse("")
-                                + "; what it drained stays drained, and nothing else changes"));
+                                + "; what it drained stays drained");
+                events.add(drains.of(new DrainTarget.OfNode(member.node()))
+                        .map(drain -> down.muted(drain.toString()))
+                        .orElse(down));
             } else if (member.up() && (!after.isShared() || was == Peer.Contact.DOWN)) {
                 // Of a large fleet a start would tell hundreds of times what the count says.
                 events.add(up(member, before, was, now));

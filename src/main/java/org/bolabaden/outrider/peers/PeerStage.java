@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.drain.Drains;
 import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
@@ -41,6 +42,7 @@ public final class PeerStage implements Stage {
     private final PeerFile file;
     private final Map<NodeName, NodeReport> remembered;
     private final Object changing = new Object();
+    private volatile Supplier<Drains> drains = () -> Drains.NONE;
     private volatile Peers fleet = Peers.NONE;
     private volatile ViewDifferences discord = ViewDifferences.NONE;
     private volatile Runnable drained = () -> {};
@@ -146,12 +148,17 @@ public final class PeerStage implements Stage {
         CertificateEvents.of("peers", look).ifPresent(events::emit);
     }
 
+    /** What is drained, whoever said so. Has to be quick. */
+    public void watchDrains(Supplier<Drains> inForce) {
+        drains = inForce;
+    }
+
     private void change(UnaryOperator<Peers> step) {
         synchronized (changing) {
             Peers before = fleet;
             Peers after = step.apply(before);
             fleet = after;
-            PeerEvents.between(before, after, clock.instant()).forEach(events::emit);
+            PeerEvents.between(before, after, drains.get(), clock.instant()).forEach(events::emit);
             store.changed(before, after);
             if (!before.made().equals(after.made()) || !before.revoked().equals(after.revoked())) {
                 keep(after);

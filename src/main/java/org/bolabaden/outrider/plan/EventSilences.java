@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.drain.Drain;
+import org.bolabaden.outrider.drain.DrainTarget;
 import org.bolabaden.outrider.drain.Drains;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.MaintenanceWindow;
+import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
@@ -23,6 +25,11 @@ import org.bolabaden.outrider.registry.ServiceName;
  * @param now when it is looked at
  */
 public record EventSilences(Registry registry, Drains drains, Predicate<BackendId> up, Instant now) {
+    /** Those alone that an operator wanted: drains and maintenance windows. */
+    public static EventSilences planned(Registry registry, Drains drains, Instant now) {
+        return new EventSilences(registry, drains, any -> true, now);
+    }
+
     /** Why the events of all its backends are muted; empty: they are not. */
     public Optional<String> reason(Service service) {
         return service.dependsOn().stream()
@@ -42,6 +49,14 @@ public record EventSilences(Registry registry, Drains drains, Predicate<BackendI
     Optional<String> own(Service service, Backend backend) {
         return maintenance(ActiveMaintenance.ofNode(registry, backend))
                 .or(() -> drains.covering(service, backend).map(Drain::toString));
+    }
+
+    /** Why trouble with the node as a whole is expected; empty: it is not. */
+    public Optional<String> reason(NodeName node) {
+        return drains.of(new DrainTarget.OfNode(node))
+                .map(Drain::toString)
+                .or(() -> Optional.ofNullable(registry.nodes().get(node))
+                        .flatMap(known -> maintenance(known.maintenance())));
     }
 
     private boolean down(ServiceName parent) {

@@ -27,6 +27,7 @@ import java.util.Set;
  * @param stateDir what must survive a restart is kept here
  * @param registryMay what the registry may do here besides naming services; empty: nobody said
  * @param discovery how what the Traefik beside us serves becomes the others' too; empty: not at all
+ * @param statusPage what everybody may see; empty: nothing
  */
 public record NodeSettings(
         NodeName node,
@@ -44,7 +45,8 @@ public record NodeSettings(
         Optional<DnsSettings> dns,
         Path stateDir,
         Optional<RegistryRights> registryMay,
-        Optional<DiscoverySettings> discovery) {
+        Optional<DiscoverySettings> discovery,
+        Optional<StatusPageSettings> statusPage) {
     public NodeSettings {
         receivers = List.copyOf(receivers);
         templates = List.copyOf(templates);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.observe.Event.Level;
+import org.bolabaden.outrider.observe.Worded;
 
 /**
  * Somebody who is told when something goes wrong, and when it is over.
@@ -45,6 +46,9 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
     public record Pace(Duration groupFor, Duration repeatAfter, int mostPerHour) {
         public static final Pace DEFAULT = new Pace(Duration.ofSeconds(10), Duration.ofHours(4), 20);
 
+        /** It forgets alerts that are not sent again, and does the grouping itself. */
+        public static final Pace ALERTMANAGER = new Pace(DEFAULT.groupFor, Duration.ofMinutes(1), 1_000);
+
         public Pace {
             if (mostPerHour < 1) {
                 throw new IllegalArgumentException("most_per_hour out of range: " + mostPerHour + " (1 to 1000)");
@@ -62,6 +66,7 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
                 case Discord discord -> "discord";
                 case Slack slack -> "slack";
                 case Email email -> "email";
+                case Channel channel -> channel.service().word();
             };
         }
     }
@@ -102,6 +107,24 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
 
     /** A channel of Slack, by its incoming webhook. */
     public record Slack(Address url) implements Target {}
+
+    /**
+     * One of the services that take a message by one request, each in a form of its own.
+     *
+     * @param room the chat of Telegram, the room of Matrix; else empty
+     */
+    public record Channel(Messenger service, Address url, Optional<Path> tokenFile, String room) implements Target {}
+
+    /** Which. */
+    public enum Messenger implements Worded {
+        TELEGRAM,
+        GOTIFY,
+        MATTERMOST,
+        APPRISE,
+        MATRIX,
+        TEAMS,
+        ALERTMANAGER
+    }
 
     /**
      * Mail.

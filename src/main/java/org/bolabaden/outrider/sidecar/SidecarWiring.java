@@ -30,6 +30,7 @@ import org.bolabaden.outrider.health.HealthTracker;
 import org.bolabaden.outrider.health.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.VerdictChange;
 import org.bolabaden.outrider.health.WitnessChecker;
+import org.bolabaden.outrider.history.HistoryStage;
 import org.bolabaden.outrider.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.notify.send.MessageSender;
 import org.bolabaden.outrider.notify.send.Notifications;
@@ -70,6 +71,7 @@ import org.bolabaden.outrider.sentinel.PrimaryStage;
 import org.bolabaden.outrider.sentinel.SentinelConnector;
 import org.bolabaden.outrider.stages.OperatorActions;
 import org.bolabaden.outrider.stages.Stages;
+import org.bolabaden.outrider.statuspage.PublicListener;
 import org.bolabaden.outrider.traefik.RunningTraefik;
 import org.bolabaden.outrider.traefik.TraefikMetrics;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -205,6 +207,7 @@ class SidecarWiring {
                 distribution::settleTime,
                 events);
 
+        HistoryStage past = new HistoryStage(state, settings.node().value(), () -> stages().sample(), events, clock);
         stages = new Stages(
                 version,
                 clock.instant(),
@@ -225,6 +228,9 @@ class SidecarWiring {
                 planned,
                 outputs,
                 haproxy,
+                traefik,
+                traefikMetrics,
+                past,
                 otlp,
                 this::series,
                 this::heartbeats);
@@ -241,6 +247,8 @@ class SidecarWiring {
         containers.connect(() -> peers.fleet().containers(), this::onDiscovered);
         discovery.connect(() -> peers.fleet().offers(), this::onDiscovered, engine::probeSoon);
         discovery.watchDrained(stages::drained);
+        peers.watchDrains(drains::inForce);
+        traefik.connect(discovery::traefikSilence);
         prometheus.register(probes);
         prometheus.register(primaries.metrics());
         StageMetrics.register(stages, engine, meters);
@@ -260,7 +268,9 @@ class SidecarWiring {
                 new StateFileRetry(
                         vertx, List.of(drains::retryFailedWrite, peers::retryFailedWrite, registry::retryFailedWrite)),
                 new SecretFileWarnings(state, events),
-                watcher));
+                watcher,
+                past,
+                new PublicListener(readers, past, events)));
     }
 
     private static Optional<EventFile> file(NodeSettings.Events wanted) {

@@ -22,10 +22,13 @@ import org.bolabaden.outrider.haproxy.RemainingSessionsCounter;
 import org.bolabaden.outrider.haproxy.SessionCount;
 import org.bolabaden.outrider.health.HealthTracker;
 import org.bolabaden.outrider.health.Isolation;
+import org.bolabaden.outrider.history.HistoryStage;
 import org.bolabaden.outrider.observe.EventLog;
 import org.bolabaden.outrider.observe.Heartbeat;
 import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.otlp.OtlpExport;
+import org.bolabaden.outrider.overview.Facts;
+import org.bolabaden.outrider.overview.Overview;
 import org.bolabaden.outrider.peers.CheckSharingStage;
 import org.bolabaden.outrider.peers.NodeReport;
 import org.bolabaden.outrider.peers.PeerStage;
@@ -42,6 +45,8 @@ import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.running.RegistryStage;
 import org.bolabaden.outrider.render.OutputStage;
 import org.bolabaden.outrider.sentinel.PrimaryStage;
+import org.bolabaden.outrider.traefik.RunningTraefik;
+import org.bolabaden.outrider.traefik.TraefikMetrics;
 import org.jboss.logging.Logger;
 
 /**
@@ -71,6 +76,9 @@ public record Stages(
         LatestPlan planned,
         OutputStage outputs,
         Optional<HaproxyStage> haproxy,
+        RunningTraefik traefik,
+        TraefikMetrics traefikMetrics,
+        HistoryStage history,
         Optional<OtlpExport> otlp,
         Supplier<List<MetricsWriter.Source>> series,
         Supplier<Stream<Heartbeat>> heartbeats) {
@@ -113,6 +121,25 @@ public record Stages(
         return all;
     }
 
+    /** Why each proxy of this node that is held for dead is, by its name. */
+    public Map<String, String> deadProxies() {
+        Map<String, String> dead = new HashMap<>();
+        haproxy.filter(HaproxyStage::isSilent)
+                .ifPresent(any -> dead.put(Facts.HAPROXY, "it does not answer on its runtime socket"));
+        traefik.silence().ifPresent(why -> dead.put(Facts.TRAEFIK, why));
+        return dead;
+    }
+
+    /** How everything stands now. */
+    public Overview overview() {
+        return history.dated(new PresentFacts(this).overview());
+    }
+
+    /** What the history keeps of now. */
+    public HistoryStage.Sample sample() {
+        return new PresentFacts(this).sample();
+    }
+
     /** The backends of all drains in force. */
     public Set<BackendId> drained() {
         return drains.inForce().all().stream()
@@ -143,7 +170,7 @@ public record Stages(
                 drains.own(),
                 RemainingSessionsCounter.of(drains.inForce(), running.registry(), this::busy),
                 peers.fleet());
-        return report.offering(discovery.own(), containers.own());
+        return report.offering(discovery.own(), containers.own(), deadProxies());
     }
 
     /** What is wrong with our own threads, by their names: one that ended or is stuck. */

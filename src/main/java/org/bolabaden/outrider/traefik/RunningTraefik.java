@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.observe.Trouble;
 import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Service;
@@ -39,6 +40,8 @@ public final class RunningTraefik implements TraefikBeside, Stage {
     // At the start: the first file would else be written as if nobody was there.
     private static final long FIRST_LOOK_MILLIS = 3_000;
     private static final int TOLD_AT = 3;
+    // One that does not answer is asked again sooner: a restart takes a second or two.
+    private static final Duration AGAIN = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofMillis(500);
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
 
@@ -51,10 +54,14 @@ public final class RunningTraefik implements TraefikBeside, Stage {
     private volatile Optional<String> trouble = Optional.empty();
     private volatile @Nullable Planned planned;
     private volatile boolean stopped;
+    private volatile Optional<String> silence = Optional.empty();
+    private volatile Supplier<Optional<String>> silentToOthers = Optional::empty;
+    private final Trouble death;
     // Of the thread that looks.
     private ExistingTraefik told = ExistingTraefik.UNKNOWN;
     private final TraefikLists lists = new TraefikLists();
     private int failures;
+    private int unanswered;
     // Of whoever renders, one at a time.
     private TraefikMemory memory;
     private Set<Note> known = new HashSet<>();
@@ -73,6 +80,7 @@ public final class RunningTraefik implements TraefikBeside, Stage {
         this.settings = settings;
         this.changed = changed;
         this.events = events;
+        this.death = new Trouble(events);
         this.memory = TraefikMemory.read(settings.get().stateDir());
         this.worker = new Worker("traefik-api", LONGEST_TURN, INTERVAL, PATIENCE, this::turn, bug -> {});
     }
@@ -97,7 +105,27 @@ public final class RunningTraefik implements TraefikBeside, Stage {
             failed(bug.toString());
             looked.countDown();
         }
-        return INTERVAL;
+        silence()
+                .ifPresentOrElse(
+                        why -> death.begins(
+                                () -> Event.error("traefik_down").reason(why + "; start it, or correct traefik.api")),
+                        () -> death.ends(() -> Event.info("traefik_up").reason("Traefik answers again")));
+        return unanswered > 0 ? AGAIN : INTERVAL;
+    }
+
+    /** Who else asks it, and says why it is held for dead: for where the settings have no address. */
+    public void connect(Supplier<Optional<String>> other) {
+        silentToOthers = other;
+    }
+
+    /** Why it is held for dead; empty: it answers, or nobody knows where to ask. */
+    public Optional<String> silence() {
+        return isAsked(settings.get()) ? silence : silentToOthers.get();
+    }
+
+    private static boolean isAsked(NodeSettings now) {
+        return TraefikApi.address(now.traefik()).isPresent()
+                && now.templates().stream().anyMatch(template -> Proxy.of(template) == Proxy.TRAEFIK);
     }
 
     /** Looks once, if we write anything for Traefik. */
@@ -129,9 +157,14 @@ public final class RunningTraefik implements TraefikBeside, Stage {
             if (failures >= TOLD_AT) {
                 events.emit(Event.info("traefik_api_recovered").reason(api + " answers"));
             }
+            unanswered = 0;
+            silence = Optional.empty();
             failures = 0;
             trouble = Optional.empty();
         } catch (IOException gone) {
+            unanswered = TraefikApi.isSilence(gone) ? unanswered + 1 : 0;
+            silence = Optional.of("it does not answer at " + api + ": " + gone.getMessage())
+                    .filter(any -> unanswered >= TOLD_AT);
             if (set || stopped) {
                 failed(api + ": " + gone.getMessage());
             }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.bolabaden.outrider.observe.Traffic;
 import org.bolabaden.outrider.traefik.PrometheusText.Sample;
 
 /**
@@ -33,6 +34,13 @@ record TraefikCounters(Map<String, OfService> services) {
      */
     record OfService(Map<String, Double> requests, double seconds, double responses) {
         static final OfService NONE = new OfService(Map.of(), 0, 0);
+
+        Traffic traffic() {
+            return new Traffic(
+                    requests.values().stream().mapToLong(Double::longValue).sum(),
+                    requests.getOrDefault("5xx", 0.0).longValue(),
+                    0);
+        }
 
         OfService with(Sample sample) {
             return switch (sample.name()) {

@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.observe.MetricsWriter.MetricType;
+import org.bolabaden.outrider.observe.Traffic;
 import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.Stage;
@@ -142,6 +144,21 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
             out.sample("_sum").label("service", service).is(counted.seconds());
             out.sample("_count").label("service", service).is(counted.responses());
         });
+    }
+
+    /** What it has counted of each service; nothing while it is not read. It counts no sessions of a service. */
+    public Map<String, Traffic> traffic() {
+        Reading read = last;
+        return read == null
+                ? Map.of()
+                : services.get().stream()
+                        .map(ServiceName::value)
+                        .collect(Collectors.toMap(
+                                name -> name,
+                                name -> read.counters()
+                                        .services()
+                                        .getOrDefault(name, OfService.NONE)
+                                        .traffic()));
     }
 
     /** Ends the reading. */

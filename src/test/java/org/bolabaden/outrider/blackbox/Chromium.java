@@ -64,6 +64,10 @@ final class Chromium implements AutoCloseable {
                         .setHttpCredentials("anybody", password));
     }
 
+    Window withoutScripts(String url) {
+        return open(url, new Browser.NewContextOptions().setJavaScriptEnabled(false));
+    }
+
     private Window open(String url, Browser.NewContextOptions options) {
         BrowserContext context = browser.newContext(options);
         contexts.add(context);

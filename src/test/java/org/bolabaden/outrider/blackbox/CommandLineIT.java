@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -210,5 +211,31 @@ class CommandLineIT {
 
         assertThat(ended.exit()).isEqualTo(2);
         assertThat(ended.err()).isNotBlank().doesNotContain("Exception", "\tat ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"events --follow", "status --watch"})
+    void whatFollowsEndsWhenItsReaderGoes(String words) {
+        sidecar.start();
+        sidecar.awaitEvent("started", any -> true);
+
+        Artefact.Ended ended = Artefact.through(
+                List.of("bash", "-o", "pipefail", "-c", "timeout 40 \"$@\" | head -1", "-"),
+                sidecar.directory(),
+                words.split(" "));
+
+        assertThat(ended.exit()).isZero();
+        assertThat(ended.out().lines()).hasSize(1);
+    }
+
+    @Test
+    void aMissingDirectoryIsNotBlamedOnTheSidecar() {
+        Artefact.Ended ended = Artefact.through(
+                List.of("env", "OUTRIDER_API_LISTEN=127.0.0.1:" + closedPort),
+                sidecar.directory().resolve("typo"),
+                "status");
+
+        assertThat(ended.exit()).isEqualTo(2);
+        assertThat(ended.err()).contains("typo", "directory").doesNotContain("sidecar");
     }
 }

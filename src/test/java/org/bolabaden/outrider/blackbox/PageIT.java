@@ -19,7 +19,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -139,7 +138,9 @@ class PageIT {
     @Test
     void aPeerWhoseSidecarDoesNotAnswerIsNamedSo() {
         Chromium.Window window = open(sidecar);
-        Locator peer = window.page().locator("#nodes li[title=n2]");
+        shows(window.page().locator("#troubles"), "Outrider on n2 does not answer");
+        window.page().locator("#nodes li[title=n2] button").click();
+        Locator peer = window.page().locator("#details");
 
         shows(peer, "its sidecar does not answer");
         shows(peer, "not seen yet");
@@ -160,8 +161,8 @@ class PageIT {
         shows(page.locator("#nodes"), "n1 (this node)");
         shows(page.locator("#files"), "Registry");
         shows(page.locator("#events"), "backend down");
-        assertThat(cell(page, "site.example", "n1").locator("path").getAttribute("d"))
-                .startsWith("M");
+        cell(page, "site.example", "n1").click();
+        assertThat(page.locator("#details path").getAttribute("d")).startsWith("M");
         assertThat(page.title()).endsWith("n1 · Outrider");
         assertThat(window.complaints()).isEmpty();
     }
@@ -247,8 +248,7 @@ class PageIT {
 
     @Test
     void aBackendIsDrainedAndUndrainedByClick() {
-        assumeTrue(
-                sidecar.get("/openapi?format=json").body().contains("/api/v1/drains"), "this sidecar drains nothing");
+
         Page page = open(sidecar).page();
         Locator drained = cell(page, "site.example", "n1");
         Locator sheet = page.locator("#details");
@@ -305,7 +305,7 @@ class PageIT {
     void nobodyIsLeftOut(ColorScheme scheme, int width) {
         Page page = chromium.open(url(sidecar), scheme, width).page();
         shows(cell(page, "gone", "n1"), "down");
-        assertThat(violations(new AxeBuilder(page))).isEmpty();
+        assertThat(PageReader.violations(new AxeBuilder(page))).isEmpty();
         assertThat(page.evaluate("document.documentElement.scrollWidth - innerWidth"))
                 .as("nothing to scroll sideways")
                 .isEqualTo(0);
@@ -313,13 +313,8 @@ class PageIT {
         cell(page, "gone", "n1").click();
         shows(page.locator("#details"), "Last failure");
 
-        assertThat(violations(new AxeBuilder(page).include("#details"))).isEmpty();
-    }
-
-    private static List<String> violations(AxeBuilder axe) {
-        return axe.analyze().getViolations().stream()
-                .map(rule -> rule.getId() + ": " + rule.getNodes().getFirst().getHtml())
-                .toList();
+        assertThat(PageReader.violations(new AxeBuilder(page).include("#details")))
+                .isEmpty();
     }
 
     @Test
@@ -339,6 +334,8 @@ class PageIT {
 
     @Test
     void itIsServedWholeByTheSidecarAlone() throws Exception {
+        // The verdict is in it, and changes until then.
+        sidecar.awaitEvent("peer_down", any -> true);
         HttpResponse<String> page = ask("", request -> request.header("Accept", "*/*"));
 
         assertThat(page.statusCode()).isEqualTo(200);

@@ -18,7 +18,7 @@ class WatchedStatusTest {
     private static final Instant AT = Instant.parse("2026-11-28T10:00:00Z");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String STATUS = """
-            {'node': 'n1', 'status': 'ok', 'registry': {}, 'haproxy': {}, 'services': {}, 'backends': {}, 'drains': [
+            {'node': 'n1', 'status': 'ok', 'registry': {}, 'haproxy': {}, 'services': {}, 'backends': {}, 'overview': {'condition': 'well', 'headline': 'All is well'}, 'drains': [
               {'kind': 'node', 'target': 'node2', 'since': '2026-11-28T09:00:00Z', 'reason': 'disk'}]}
             """;
 
@@ -63,7 +63,7 @@ class WatchedStatusTest {
 
         List<String> lines = lines(status, 40);
 
-        assertThat(lines.get(1)).isEqualTo("node node2 is drained since 2026-11-28T09:00:00Z: disk");
+        assertThat(lines.get(2)).isEqualTo("node node2 is drained since 2026-11-28T09:00:00Z: disk");
         assertThat(lines.stream().filter(line -> line.matches("^(well|half|gone).*")))
                 .containsExactly("gone is down: no healthy backend", "half", "well");
     }
@@ -72,10 +72,10 @@ class WatchedStatusTest {
     void whatHasNoRoomIsCounted() throws Exception {
         WatchedStatus status = status(service("a", "down", "down"), service("b", "up", "up", "up"), service("c", "up"));
 
-        assertThat(lines(status, 7)).hasSize(6).last().isEqualTo("… and 4 more");
-        assertThat(lines(status, 9)).hasSize(9).last().isEqualTo("… and 2 more");
-        assertThat(lines(status, 11)).hasSize(11).noneMatch(line -> line.startsWith("…"));
-        assertThat(lines(status, 1)).containsExactly("… and 6 more");
+        assertThat(lines(status, 9)).hasSize(8).last().isEqualTo("… and 2 more");
+        assertThat(lines(status, 11)).hasSize(11).last().isEqualTo("… and 2 more");
+        assertThat(lines(status, 13)).hasSize(13).noneMatch(line -> line.startsWith("…"));
+        assertThat(lines(status, 1)).containsExactly("… and 3 more");
     }
 
     @Test
@@ -87,10 +87,11 @@ class WatchedStatusTest {
     }
 
     @Test
-    void aLineIsCutByWhatIsSeenOfIt() {
-        assertThat(FullScreen.cut("\u001b[31mabcdef\u001b[0m", 3)).isEqualTo("\u001b[31mabc\u001b[0m");
-        assertThat(FullScreen.cut("→ ab\tc", 4)).isEqualTo("→ ab");
-        assertThat(FullScreen.cut("\u001b", 4)).isEmpty();
+    void aLongLineGoesOnBelowAndLosesNothing() {
+        assertThat(FullScreen.wrap("\u001b[31m3 checks failed in a row: refused\u001b[0m", 20))
+                .containsExactly("\u001b[31m3 checks failed in", "      a row:", "      refused\u001b[0m");
+        assertThat(FullScreen.wrap("/etc/traefik/dynamic/all.yaml", 20))
+                .containsExactly("/etc/traefik/dynami", "      c/all.yaml");
     }
 
     @Test

@@ -134,15 +134,19 @@ class PeersTest {
     @Test
     void comingAndGoingIsToldOnce() {
         Peers up = both.answered(TWO, Optional.empty(), NOW);
-        assertThat(PeerEvents.between(both, up, NOW)).extracting(Event::name).containsExactly("peer_up");
-        assertThat(PeerEvents.between(up, failing(up, TWO, 2), NOW)).isEmpty();
+        assertThat(PeerEvents.between(both, up, Drains.NONE, NOW))
+                .extracting(Event::name)
+                .containsExactly("peer_up");
+        assertThat(PeerEvents.between(up, failing(up, TWO, 2), Drains.NONE, NOW))
+                .isEmpty();
 
         Peers down = failing(up, TWO, 3);
-        assertThat(PeerEvents.between(failing(up, TWO, 2), down, NOW))
+        assertThat(PeerEvents.between(failing(up, TWO, 2), down, Drains.NONE, NOW))
                 .singleElement()
                 .satisfies(event -> assertThat(event.name()).isEqualTo("peer_down"))
                 .satisfies(event -> assertThat(event.reason().orElseThrow()).contains("node2", "refused"));
-        assertThat(PeerEvents.between(down, failing(down, TWO, 5), NOW)).isEmpty();
+        assertThat(PeerEvents.between(down, failing(down, TWO, 5), Drains.NONE, NOW))
+                .isEmpty();
     }
 
     private static final Peers BY_STORE = Peers.NONE.following(urls(TWO, THREE), Map.of(), true, NOW);
@@ -181,8 +185,9 @@ class PeersTest {
         assertThat(blind.alive()).isEmpty();
         assertThat(blind.lost()).isEmpty();
         assertThat(blind.made().all()).hasSize(1);
-        assertThat(PeerEvents.between(all, blind, NOW)).isEmpty();
-        assertThat(PeerEvents.between(blind, blind.heard(Map.of(TWO, new StoredPeerState.Same()), NOW), NOW))
+        assertThat(PeerEvents.between(all, blind, Drains.NONE, NOW)).isEmpty();
+        assertThat(PeerEvents.between(
+                        blind, blind.heard(Map.of(TWO, new StoredPeerState.Same()), NOW), Drains.NONE, NOW))
                 .as("a store that is back is one event, not one for each peer")
                 .isEmpty();
     }

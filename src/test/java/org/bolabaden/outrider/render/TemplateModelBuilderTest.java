@@ -48,6 +48,7 @@ class TemplateModelBuilderTest {
                 Optional.empty(),
                 Path.of("state"),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -72,7 +72,8 @@ public final class SimulatedPeers implements DrainSource {
     private void change(UnaryOperator<Peers> step) {
         Peers before = fleet;
         fleet = step.apply(before);
-        PeerEvents.between(before, fleet, machine.clock().instant()).forEach(machine::emit);
+        PeerEvents.between(before, fleet, fleet.made(), machine.clock().instant())
+                .forEach(machine::emit);
         if (!before.made().equals(fleet.made()) || !before.revoked().equals(fleet.revoked())) {
             try {
                 file.write(fleet);

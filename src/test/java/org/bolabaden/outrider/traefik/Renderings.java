@@ -160,6 +160,7 @@ final class Renderings {
                 Optional.empty(),
                 Path.of("state"),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
         Map<ServiceName, ServicePlan> plans = new LinkedHashMap<>();
         services.forEach(service -> plans.put(

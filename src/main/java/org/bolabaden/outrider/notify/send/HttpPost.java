@@ -6,13 +6,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.PemTrustOptions;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.http.HttpCaller;
 
@@ -30,13 +27,13 @@ final class HttpPost {
     }
 
     /** Posts it; the future fails when nobody answers. */
-    Future<Outcome> send(URI url, Map<String, String> headers, String body, Optional<Path> ca) {
-        RequestOptions request =
-                HttpCaller.request(HttpMethod.POST, url).putHeader("Content-Type", "application/json; charset=utf-8");
-        headers.forEach(request::putHeader);
+    Future<Outcome> send(ChannelRequest asked, Optional<Path> ca) {
+        RequestOptions request = HttpCaller.request(asked.method(), asked.url())
+                .putHeader("Content-Type", "application/json; charset=utf-8");
+        asked.headers().forEach(request::putHeader);
         HttpClientOptions tls = new HttpClientOptions();
         ca.ifPresent(file -> tls.setTrustOptions(new PemTrustOptions().addCertPath(file.toString())));
-        return http.send(request, body, tls).map(HttpPost::judge);
+        return http.send(request, asked.body(), tls).map(HttpPost::judge);
     }
 
     static Outcome judge(HttpCaller.Answer answer) {
@@ -54,7 +51,7 @@ final class HttpPost {
         return body.isBlank() ? "" : ": " + body;
     }
 
-    /** Slack and ntfy say it in the header, in whole seconds; Discord in its JSON too, to the millisecond. */
+    /** Slack and ntfy say it in the header, in whole seconds; Discord, Telegram and Matrix in their JSON. */
     private static Optional<Duration> pause(HttpCaller.Answer answer) {
         return retryAfterInBody(answer.body())
                 .or(() -> answer.retryAfter().flatMap(HttpPost::seconds))
@@ -67,7 +64,11 @@ final class HttpPost {
             return Optional.empty();
         }
         try {
-            JsonNode value = JSON.readTree(body).path("retry_after");
+            JsonNode said = JSON.readTree(body);
+            if (said.path("retry_after_ms").isNumber()) {
+                return Optional.of(said.path("retry_after_ms").asDouble() / 1_000);
+            }
+            JsonNode value = said.findPath("retry_after");
             return value.isNumber() ? Optional.of(value.asDouble()) : Optional.empty();
         } catch (JsonProcessingException notJson) {
             return Optional.empty();

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.bolabaden.outrider.http.HttpCaller;
-import org.bolabaden.outrider.notify.DiscordBody;
 import org.bolabaden.outrider.notify.MailText;
 import org.bolabaden.outrider.notify.Message;
 import org.bolabaden.outrider.notify.NtfyBody;
@@ -84,8 +83,17 @@ public final class MessageSender {
             case Webhook hook -> webhook(message, receiver, hook, secrets);
             case Ntfy ntfy -> ntfy(message, receiver, ntfy, secrets);
             case Discord discord ->
-                http.send(secrets.url(discord.url()), Map.of(), DiscordBody.of(message), receiver.ca());
-            case Slack slack -> http.send(secrets.url(slack.url()), Map.of(), SlackBody.of(message), receiver.ca());
+                http.send(ChannelRequest.toDiscord(message, secrets.url(discord.url())), receiver.ca());
+            case Slack slack ->
+                http.send(
+                        ChannelRequest.post(secrets.url(slack.url()), Map.of(), SlackBody.of(message)), receiver.ca());
+            case Receiver.Channel channel ->
+                http.send(ChannelRequest.of(message, channel, receiver.pace(), secrets), receiver.ca())
+                        .map(outcome -> channel.service() == Receiver.Messenger.APPRISE
+                                        && outcome.equals(new Outcome.Delivered("HTTP 204"))
+                                ? Outcome.Failed.because(
+                                        "Apprise has no URLs under this key: add them there, or correct url")
+                                : outcome);
             case Email email -> mail.send(email, receiver.ca(), MailText.of(message), message.node(), secrets);
         };
     }
@@ -104,7 +112,7 @@ public final class MessageSender {
             String key = secrets.secret(hook.signatureFile().get());
             headers.put("X-Outrider-Signature", WebhookBody.signature(body, key));
         }
-        return http.send(secrets.url(hook.url()), headers, body, receiver.ca());
+        return http.send(ChannelRequest.post(secrets.url(hook.url()), headers, body), receiver.ca());
     }
 
     /** The topic is the last part of the URL's path, and what is published as JSON goes to the path above. */
@@ -124,6 +132,6 @@ public final class MessageSender {
                         "Bearer " + secrets.secret(ntfy.tokenFile().get()))
                 : Map.of();
         URI publish = url.resolve(path.substring(0, slash + 1));
-        return http.send(publish, headers, NtfyBody.of(message, ntfy, topic), receiver.ca());
+        return http.send(ChannelRequest.post(publish, headers, NtfyBody.of(message, ntfy, topic)), receiver.ca());
     }
 }

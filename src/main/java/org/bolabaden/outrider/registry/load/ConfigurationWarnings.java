@@ -43,6 +43,14 @@ public final class ConfigurationWarnings {
         advice.look(settings, registry.services().values());
         SiteAdvice.tell(settings, registry.services().values(), advice::say);
         if (settings.discovery().isEmpty()) {
+            settings.statusPage().stream()
+                    .flatMap(page -> page.services().stream())
+                    .filter(name -> registry.service(name).isEmpty())
+                    .forEach(
+                            name -> advice.say(
+                                    "status_page.services",
+                                    "names " + name
+                                            + ", which the registry lacks, so that it is shown as unknown; expected the name of a service"));
             registry.discovery().hosts().keySet().stream()
                     .sorted()
                     .forEach(

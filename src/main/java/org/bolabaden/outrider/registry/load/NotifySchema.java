@@ -26,18 +26,34 @@ import org.bolabaden.outrider.registry.yaml.Schema;
 
 /** Describes {@code notify:}, the list of who is told. */
 final class NotifySchema {
+    static final Schema<List<ServiceName>> SERVICE_NAMES = new ListSchema<>(
+            Scalars.matching(
+                            "the name of a service",
+                            "letters, digits, '.', '-' and '_'",
+                            "[A-Za-z0-9][A-Za-z0-9._-]{0,252}")
+                    .map(ServiceName::new),
+            1,
+            "a list of services' names");
+
     private static final Key<String> NAME = Key.optional(
             "name",
             Scalars.matching("a receiver's name", "1 to 64 letters, digits, '.', '-' and '_'", "[A-Za-z0-9._-]{1,64}"),
             "Its name in metrics, events and 'outrider notify'. Default: its kind.");
-    private static final Key<Target> WEBHOOK =
-            Key.optional("webhook", TargetSchemas.WEBHOOK, "A program of your own. It gets JSON.");
-    private static final Key<Target> NTFY = Key.optional("ntfy", TargetSchemas.NTFY, "A topic of ntfy.");
-    private static final Key<Target> DISCORD =
-            Key.optional("discord", TargetSchemas.DISCORD, "A Discord channel, by its webhook.");
-    private static final Key<Target> SLACK =
-            Key.optional("slack", TargetSchemas.SLACK, "A Slack channel, by its incoming webhook.");
-    private static final Key<Target> EMAIL = Key.optional("email", TargetSchemas.EMAIL, "Mail over SMTP.");
+    private static final Key<Target> ALERTMANAGER =
+            key(Receiver.Messenger.ALERTMANAGER, "An Alertmanager. Here repeat_after is 1m and most_per_hour 1000.");
+    private static final List<Key<Target>> TARGETS = List.of(
+            Key.optional("webhook", TargetSchemas.WEBHOOK, "A program of your own. It gets JSON."),
+            Key.optional("ntfy", TargetSchemas.NTFY, "A topic of ntfy."),
+            Key.optional("discord", TargetSchemas.DISCORD, "A Discord channel, by its webhook."),
+            Key.optional("slack", TargetSchemas.SLACK, "A Slack channel, by its incoming webhook."),
+            Key.optional("email", TargetSchemas.EMAIL, "Mail over SMTP."),
+            key(Receiver.Messenger.TELEGRAM, "A Telegram chat, by a bot. Needs no url."),
+            key(Receiver.Messenger.GOTIFY, "A Gotify server."),
+            key(Receiver.Messenger.MATTERMOST, "A Mattermost channel, by its incoming webhook."),
+            key(Receiver.Messenger.APPRISE, "An Apprise API, at /notify/KEY."),
+            key(Receiver.Messenger.MATRIX, "A Matrix room, by its homeserver."),
+            key(Receiver.Messenger.TEAMS, "A Teams channel, by a workflow's webhook."),
+            ALERTMANAGER);
     private static final Key<Path> CA =
             FilePaths.key("ca", "PEM file with the authorities to trust. Default: the system's.");
     private static final Key<Level> MIN_LEVEL = Key.optional(
@@ -52,16 +68,7 @@ final class NotifySchema {
                     "a list of events' names"),
             "Tell of these events only. The end of a problem is always told. Default: all.");
     private static final Key<List<ServiceName>> SERVICES = Key.optional(
-            "services",
-            new ListSchema<>(
-                    Scalars.matching(
-                                    "the name of a service",
-                                    "letters, digits, '.', '-' and '_'",
-                                    "[A-Za-z0-9][A-Za-z0-9._-]{0,252}")
-                            .map(ServiceName::new),
-                    1,
-                    "a list of services' names"),
-            "Tell of these services only. Default: all, and what concerns none.");
+            "services", SERVICE_NAMES, "Tell of these services only. Default: all, and what concerns none.");
     private static final Key<Duration> GROUP_FOR = Key.optional(
             "group_for",
             Scalars.duration("0s", "1h"),
@@ -80,33 +87,33 @@ final class NotifySchema {
 
     private static final MappingSchema<Located<Receiver>> RECEIVER = MappingSchema.checked(
                     "a mapping such as {ntfy: {url: \"https://ntfy.sh/TOPIC\"}}",
-                    List.of(
-                            NAME,
-                            WEBHOOK,
-                            NTFY,
-                            DISCORD,
-                            SLACK,
-                            EMAIL,
-                            CA,
-                            MIN_LEVEL,
-                            EVENTS,
-                            SERVICES,
-                            GROUP_FOR,
-                            REPEAT_AFTER,
-                            MOST_PER_HOUR),
+                    Stream.of(
+                                    List.of(NAME),
+                                    TARGETS,
+                                    List.of(CA, MIN_LEVEL, EVENTS, SERVICES, GROUP_FOR, REPEAT_AFTER, MOST_PER_HOUR))
+                            .<Key<?>>flatMap(List::stream)
+                            .toList(),
                     NotifySchema::build)
-            .eitherOf(List.of(List.of(WEBHOOK), List.of(NTFY), List.of(DISCORD), List.of(SLACK), List.of(EMAIL)));
+            .eitherOf(TARGETS.stream().map(List::<Key<?>>of).toList());
 
     static final Schema<List<Receiver>> FORM =
             new ListSchema<>(RECEIVER, 0, "a list of receivers").then(NotifySchema::distinct);
 
     private NotifySchema() {}
 
+    private static Key<Target> key(Receiver.Messenger service, String what) {
+        return Key.optional(service.word(), TargetSchemas.of(service), what);
+    }
+
     private static Optional<Located<Receiver>> build(Fields fields) {
         Selection selection = new Selection(
                 fields.value(MIN_LEVEL), Set.copyOf(fields.list(EVENTS)), Set.copyOf(fields.list(SERVICES)));
-        Pace pace = new Pace(fields.value(GROUP_FOR), fields.value(REPEAT_AFTER), fields.value(MOST_PER_HOUR));
-        return Stream.of(WEBHOOK, NTFY, DISCORD, SLACK, EMAIL)
+        Pace usual = fields.has(ALERTMANAGER) ? Pace.ALERTMANAGER : Pace.DEFAULT;
+        Pace pace = new Pace(
+                fields.value(GROUP_FOR),
+                fields.get(REPEAT_AFTER).orElse(usual.repeatAfter()),
+                fields.get(MOST_PER_HOUR).orElse(usual.mostPerHour()));
+        return TARGETS.stream()
                 .flatMap(key -> fields.get(key).stream())
                 .findFirst()
                 .map(to -> new Located<>(

@@ -68,6 +68,10 @@ public final class SecretPaths {
             }
             case Receiver.Discord discord -> add(path + ".url_file", discord.url());
             case Receiver.Slack slack -> add(path + ".url_file", slack.url());
+            case Receiver.Channel channel -> {
+                add(path + ".url_file", channel.url());
+                add(path + ".token_file", channel.tokenFile());
+            }
             case Receiver.Email email ->
                 add(path + ".password_file", email.login().map(Login::passwordFile));
         }

@@ -7,8 +7,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.Login;
+import org.bolabaden.outrider.registry.Receiver;
 import org.bolabaden.outrider.registry.Receiver.Address;
 import org.bolabaden.outrider.registry.Receiver.Discord;
 import org.bolabaden.outrider.registry.Receiver.Email;
@@ -24,6 +26,7 @@ import org.bolabaden.outrider.registry.yaml.ListSchema;
 import org.bolabaden.outrider.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Schema;
+import org.bolabaden.outrider.registry.yaml.Yaml.Scalar;
 
 /** Describes where the messages of {@code notify:} go, one form a kind. */
 final class TargetSchemas {
@@ -87,6 +90,27 @@ final class TargetSchemas {
     private static final Key<List<String>> TO = Key.required(
             "to", new ListSchema<>(MAIL_ADDRESS, 1, "a list such as [ops@example.org]"), "The recipients.");
 
+    private static final Key<Path> OWN_TOKEN =
+            Key.required("token_file", FilePaths.FORM, "File with the token of the bot or application.");
+    private static final String CHATS = "-?[0-9]{1,20}|@[A-Za-z0-9_]{4,32}";
+    private static final Key<String> CHAT = Key.required(
+            "chat",
+            new ScalarSchema<>(
+                    "a chat of Telegram",
+                    "its number, or \"@name\" of a channel",
+                    Set.of(Scalar.Type.TEXT, Scalar.Type.NUMBER),
+                    text -> Optional.of(text).filter(any -> text.matches(CHATS)),
+                    schema -> schema.put("pattern", "^(" + CHATS + ")$")
+                            .putArray("type")
+                            .add("string")
+                            .add("integer"),
+                    ScalarSchema.Repeated.AMOUNTS),
+            "Its number, or @name.");
+    private static final Key<String> ROOM = Key.required(
+            "room",
+            Scalars.matching("the ID of a room", "one such as \"!abc:example.org\", in quotes", "![!-~]{1,254}"),
+            "Its ID. The user must have joined it.");
+
     static final Schema<Target> WEBHOOK = MappingSchema.checked(
                     "a mapping with url or url_file",
                     List.of(URL, URL_FILE, TOKEN_FILE, TOKEN_HEADER, SIGNATURE_FILE),
@@ -106,6 +130,35 @@ final class TargetSchemas {
             TargetSchemas::email);
 
     private TargetSchemas() {}
+
+    static Schema<Target> of(Receiver.Messenger service) {
+        return switch (service) {
+            case TELEGRAM ->
+                MappingSchema.of(
+                        "a mapping with token_file and chat",
+                        List.of(URL, OWN_TOKEN, CHAT),
+                        fields -> new Receiver.Channel(
+                                service,
+                                new Address.Written(fields.get(URL).orElse(URI.create("https://api.telegram.org"))),
+                                fields.get(OWN_TOKEN),
+                                fields.value(CHAT)));
+            case GOTIFY -> server(service, OWN_TOKEN, List.of());
+            case MATRIX -> server(service, OWN_TOKEN, List.of(ROOM));
+            case ALERTMANAGER -> server(service, TOKEN_FILE, List.of());
+            case MATTERMOST, APPRISE, TEAMS -> channel(url -> new Receiver.Channel(service, url, Optional.empty(), ""));
+        };
+    }
+
+    private static Schema<Target> server(Receiver.Messenger service, Key<Path> token, List<Key<String>> room) {
+        return MappingSchema.<Target>checked(
+                        "a mapping with url and token_file",
+                        Stream.<Key<?>>concat(Stream.of(URL, URL_FILE, token), room.stream())
+                                .toList(),
+                        fields -> address(fields)
+                                .map(url -> new Receiver.Channel(
+                                        service, url, fields.get(token), room.isEmpty() ? "" : fields.value(ROOM))))
+                .eitherOf(ONE_URL);
+    }
 
     private static boolean isWeb(URI url) {
         return "http".equalsIgnoreCase(url.getScheme()) || "https".equalsIgnoreCase(url.getScheme());

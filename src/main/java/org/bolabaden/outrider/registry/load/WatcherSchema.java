@@ -17,6 +17,7 @@ import org.bolabaden.outrider.registry.NodeSettings.Template;
 import org.bolabaden.outrider.registry.NodeSettings.Traefik;
 import org.bolabaden.outrider.registry.Receiver;
 import org.bolabaden.outrider.registry.RegistryRights;
+import org.bolabaden.outrider.registry.StatusPageSettings;
 import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.ListSchema;
 import org.bolabaden.outrider.registry.yaml.MappingSchema;
@@ -56,6 +57,8 @@ final class WatcherSchema {
             "discovery",
             DiscoverySchema.OF_NODE,
             "Serve on every node what the labels of containers give to the Traefik of one. `{}` is enough.");
+    private static final Key<StatusPageSettings> STATUS_PAGE = Key.optional(
+            "status_page", StatusPageSchema.FORM, "A status page and badges for everybody. Default: none.");
     private static final Key<RegistryRights> REGISTRY_MAY = Key.optional(
             "registry_may",
             RegistryRightsSchema.FORM,
@@ -72,6 +75,7 @@ final class WatcherSchema {
                     HAPROXY,
                     TRAEFIK,
                     API,
+                    STATUS_PAGE,
                     PEERS,
                     OTLP,
                     EVENTS,
@@ -96,7 +100,8 @@ final class WatcherSchema {
                     fields.get(DNS),
                     fields.value(STATE_DIR),
                     fields.get(REGISTRY_MAY),
-                    fields.get(DISCOVERY)));
+                    fields.get(DISCOVERY),
+                    fields.get(STATUS_PAGE)));
 
     private WatcherSchema() {}
 }

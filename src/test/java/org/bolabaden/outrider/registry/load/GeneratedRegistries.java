@@ -77,6 +77,7 @@ public final class GeneratedRegistries {
                     settings.dns(),
                     settings.stateDir(),
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty());
             return Optional.of(files.registry(here));
         } catch (ConfigurationException refused) {

@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.api;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import jakarta.ws.rs.BadRequestException;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.bolabaden.outrider.drain.DrainTarget;
+import org.bolabaden.outrider.drain.TargetParser;
+import org.bolabaden.outrider.history.Incident;
+import org.bolabaden.outrider.history.Uptime;
+import org.bolabaden.outrider.overview.Overview;
+import org.bolabaden.outrider.stages.Stages;
+
+/** How it stands, and how it has been. */
+@Path("/api/v1")
+@Produces(MediaType.APPLICATION_JSON)
+public class HistoryResource {
+    private static final int MOST = 1_000;
+
+    private final Stages stages;
+
+    /** By name. */
+    @RegisterForReflection
+    public record Uptimes(Map<String, Uptime> services, Map<String, Uptime> nodes) {}
+
+    HistoryResource(Stages stages) {
+        this.stages = stages;
+    }
+
+    /** One sentence on how it stands, and its causes. */
+    @GET
+    @Path("/overview")
+    public OverviewJson overview() {
+        return OverviewJson.of(stages.overview());
+    }
+
+    /**
+     * Those that go on, then those that ended last.
+     *
+     * @param about a service or a node; absent: all
+     */
+    @GET
+    @Path("/incidents")
+    public List<Incident> incidents(
+            @QueryParam("about") Optional<String> about, @QueryParam("limit") @DefaultValue("50") int limit) {
+        if (limit < 1 || limit > MOST) {
+            throw new BadRequestException("limit is " + limit + ", expected 1 to " + MOST);
+        }
+        return stages.history().incidents(about.map(this::fullName), limit);
+    }
+
+    /**
+     * Of a day, a month and a year.
+     *
+     * @param about a service or a node; absent: all
+     */
+    @GET
+    @Path("/uptime")
+    @Gzipped
+    public Uptimes uptime(@QueryParam("about") Optional<String> about) {
+        Overview overview = stages.overview();
+        Optional<String> name = about.map(this::fullName);
+        return new Uptimes(
+                each(overview.services().keySet(), name, stages.history()::ofService),
+                each(overview.nodes().keySet(), name, stages.history()::ofNode));
+    }
+
+    private static Map<String, Uptime> each(Set<String> names, Optional<String> only, Function<String, Uptime> uptime) {
+        Map<String, Uptime> found = new LinkedHashMap<>();
+        names.stream()
+                .filter(name -> only.orElse(name).equals(name))
+                .forEach(name -> found.put(name, uptime.apply(name)));
+        return found;
+    }
+
+    /** What has left the registry is known by its incidents. */
+    private String fullName(String written) {
+        return switch (new TargetParser(stages.services(), Optional.empty()).find(written)) {
+            case TargetParser.Found found ->
+                found.target() instanceof DrainTarget.OfBackend of
+                        ? of.backend().service().value()
+                        : found.target().toString();
+            case TargetParser.Ambiguous _ -> written;
+            case TargetParser.Unknown unknown -> {
+                if (!stages.overview().nodes().containsKey(written)
+                        && stages.history().incidents(Optional.of(written), 1).isEmpty()) {
+                    throw new NotFoundException(unknown.message());
+                }
+                yield written;
+            }
+        };
+    }
+}

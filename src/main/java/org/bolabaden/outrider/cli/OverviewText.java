@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.cli;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.api.OverviewJson;
+import org.bolabaden.outrider.history.Incident;
+import org.bolabaden.outrider.history.Uptime;
+import org.bolabaden.outrider.overview.Cause;
+import org.bolabaden.outrider.overview.Condition;
+
+/** The verdict and its causes, for a terminal. */
+final class OverviewText {
+    private OverviewText() {}
+
+    static void printHeadline(Terminal terminal, OverviewJson overview) {
+        terminal.say(terminal.strong(signed(terminal, overview.condition(), overview.headline())));
+    }
+
+    /** So many of them at the most; drains are told by themselves. */
+    static void printCauses(Terminal terminal, OverviewJson overview, int most) {
+        List<Cause> causes = overview.causes().stream()
+                .filter(cause -> cause.condition().isBad())
+                .toList();
+        causes.stream().limit(most).forEach(cause -> {
+            terminal.say(signed(terminal, cause.condition(), cause.sentence()) + ", for "
+                    + lasting(Duration.between(cause.since(), Instant.now())));
+            cause.why().lines().forEach(line -> terminal.say("    " + line));
+            terminal.say("    → " + cause.next());
+        });
+        int rest = Math.max(0, causes.size() - most) + overview.more();
+        if (rest > 0) {
+            terminal.say(terminal.faint(rest + " more: 'outrider incidents' lists them"));
+        }
+    }
+
+    static String signed(Terminal terminal, Condition condition, String text) {
+        String signed = condition.sign() + " " + text;
+        return switch (condition) {
+            case DOWN -> terminal.bad(signed);
+            case TROUBLE -> terminal.doubtful(signed);
+            case WELL -> terminal.good(signed);
+            case UNKNOWN, PLANNED -> signed;
+        };
+    }
+
+    /** In one unit. */
+    static String lasting(Duration time) {
+        long seconds = Math.max(0, time.toSeconds());
+        if (seconds < 7_200) {
+            return seconds < 120 ? seconds + "s" : time.toMinutes() + "m";
+        }
+        return time.toDays() < 2 ? time.toHours() + "h" : time.toDays() + "d";
+    }
+
+    static String uptime(Uptime uptime) {
+        return "uptime: " + percent(uptime.day()) + " in 24 hours, " + percent(uptime.month()) + " in 30 days, "
+                + percent(uptime.year()) + " in a year";
+    }
+
+    private static String percent(Optional<Double> share) {
+        return share.map(value -> value + " %").orElse("unknown");
+    }
+
+    static void printIncidents(Terminal terminal, List<Incident> incidents) {
+        terminal.say(terminal.faint(
+                incidents.isEmpty() ? "no incident so far" : "%-22s%-13s%s".formatted("BEGAN", "LASTED", "WHAT")));
+        incidents.forEach(one -> terminal.say("%-22s%-13s%s"
+                .formatted(
+                        one.began().truncatedTo(ChronoUnit.SECONDS),
+                        lasting(one.lasted(Instant.now())) + (one.ended().isEmpty() ? " so far" : ""),
+                        signed(terminal, one.condition(), one.text()))));
+    }
+}

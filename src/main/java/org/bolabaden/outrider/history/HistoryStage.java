@@ -1,0 +1,232 @@
+package org.bolabaden.outrider.history;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.files.DurableDirectory;
+import org.bolabaden.outrider.files.StateFile;
+import org.bolabaden.outrider.health.Verdict;
+import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.observe.EventJson;
+import org.bolabaden.outrider.observe.EventLog;
+import org.bolabaden.outrider.observe.Traffic;
+import org.bolabaden.outrider.observe.Trouble;
+import org.bolabaden.outrider.observe.Worker;
+import org.bolabaden.outrider.overview.Condition;
+import org.bolabaden.outrider.overview.Overview;
+import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.Stage;
+
+/** Looks at the overview every two seconds, and keeps what it saw in {@code state_dir/history}. Nobody who asks waits for a write. */
+public final class HistoryStage implements Stage {
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    // What a power cut takes of the uptime at the most; more often would wear an SD card for nothing.
+    private static final Duration BETWEEN_WRITES = Duration.ofMinutes(5);
+    static final long INCIDENT_BYTES = 2_000_000;
+    private static final int MOST_UNWRITTEN = 5_000;
+    private static final String OPEN = "open.json";
+
+    private final Path directory;
+    private final Supplier<Sample> samples;
+    private final InstantSource clock;
+    private final Worker worker;
+    private final StateFile disk;
+    private final Journal journal;
+    private final KeptEvents events;
+    private final Uptimes uptimes;
+    private final Map<String, Instant> down;
+    private final ReentrantLock writing = new ReentrantLock();
+    // Guarded by this.
+    private final OpenIncidents open;
+    private final List<Incident> unwritten = new ArrayList<>();
+    private final Map<String, LastMinute> traffic = new HashMap<>();
+    // Of who writes.
+    private StillOpen written;
+    private Instant uptimeWritten;
+    private boolean begun;
+    private volatile Map<String, Condition> services = Map.of();
+
+    /**
+     * One look.
+     *
+     * @param micros how long the checks of a service take; 0: none passes
+     * @param counters by proxy and service
+     * @param unproven the backends that no check has found alive, by {@code service/host:port}, with since when each is down, if it is
+     */
+    public record Sample(
+            Overview overview,
+            ToIntFunction<String> micros,
+            Map<String, Map<String, Traffic>> counters,
+            Map<String, Optional<Instant>> unproven) {}
+
+    /** Reads what was open; all else when it is needed. */
+    public HistoryStage(Path stateDirectory, String node, Supplier<Sample> samples, EventLog log, InstantSource clock) {
+        this.directory = stateDirectory.resolve("history");
+        this.samples = samples;
+        this.clock = clock;
+        Trouble damage = new Trouble(log);
+        Consumer<String> damaged =
+                why -> damage.begins(() -> Event.warn("state_unreadable").reason(why));
+        disk = new StateFile(log, "incidents and uptime after a restart");
+        journal = new Journal(directory.resolve("incidents.jsonl"), INCIDENT_BYTES);
+        events = new KeptEvents(directory.resolve("events.jsonl"), log, new EventJson(node));
+        uptimes = new Uptimes(new UptimeFiles(directory, damaged));
+        written = StillOpen.read(directory.resolve(OPEN), damaged);
+        uptimeWritten = clock.instant();
+        down = new ConcurrentHashMap<>(written.down());
+        open = new OpenIncidents(written.incidents(), written.seen(), clock.instant());
+        worker = new Worker(
+                "history",
+                BETWEEN_WRITES,
+                INTERVAL,
+                Duration.ofSeconds(1),
+                this::turn,
+                bug -> log.emit(Event.warn("internal_fault").reason("history: " + bug)));
+    }
+
+    // It has no heartbeat: a disk that hangs here is no reason to restart what steers the proxies.
+    @Override
+    public void start() {
+        worker.start();
+    }
+
+    private Duration turn() {
+        if (!begun) {
+            begun = true;
+            // The first checks go first.
+            return INTERVAL.dividedBy(2);
+        }
+        look();
+        return INTERVAL;
+    }
+
+    void look() {
+        writing.lock();
+        try {
+            Sample sample = samples.get();
+            Instant now = clock.instant();
+            take(sample, now);
+            disk.write(() -> write(
+                    now,
+                    uptimes.isAnotherDay(now)
+                            || Duration.between(uptimeWritten, now).abs().compareTo(BETWEEN_WRITES) >= 0));
+            uptimes.count(sample.overview(), sample.micros(), now);
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    private synchronized void take(Sample sample, Instant now) {
+        services = sample.overview().services();
+        down.keySet().retainAll(sample.unproven().keySet());
+        sample.unproven().forEach((backend, since) -> since.ifPresent(at -> down.putIfAbsent(backend, at)));
+        unwritten.addAll(open.see(sample.overview().causes(), now));
+        unwritten.subList(0, Math.max(0, unwritten.size() - MOST_UNWRITTEN)).clear();
+        sample.counters()
+                .forEach((proxy, read) ->
+                        traffic.computeIfAbsent(proxy, any -> new LastMinute()).see(read, now));
+    }
+
+    private void write(Instant now, boolean all) throws IOException {
+        DurableDirectory.makePrivate(directory);
+        journal.append(
+                unwritten.stream().map(incident -> incident.json().toString()).toList());
+        StillOpen still;
+        synchronized (this) {
+            unwritten.clear();
+            still = new StillOpen(now, open.lasting(), Map.copyOf(down));
+        }
+        if (still.differsFrom(written) || (all && !still.incidents().isEmpty())) {
+            still.write(directory.resolve(OPEN));
+            written = still;
+        }
+        events.write();
+        if (all) {
+            uptimes.write();
+            uptimeWritten = now;
+        }
+    }
+
+    /** The same, each cause with the time at which it began. */
+    public synchronized Overview dated(Overview overview) {
+        return overview.with(open::dated);
+    }
+
+    /** Since when the backend has that verdict, over restarts too. */
+    public Instant since(BackendId backend, Verdict verdict) {
+        return verdict.status() == Verdict.Status.DOWN
+                ? down.getOrDefault(backend.toString(), verdict.since())
+                : verdict.since();
+    }
+
+    /** Those that go on, then those that ended last; of that service or node alone, if one is named. */
+    public List<Incident> incidents(Optional<String> about, int limit) {
+        List<Incident> recent;
+        synchronized (this) {
+            recent = Stream.concat(open.lasting().stream(), unwritten.reversed().stream())
+                    .toList();
+        }
+        Predicate<Incident> wanted = one ->
+                about.isEmpty() || one.node().equals(about) || one.services().contains(about.get());
+        List<Incident> kept = journal.newestFirst(about.orElse(""))
+                .flatMap(line -> Incident.read(line).stream())
+                .filter(wanted)
+                .limit(limit)
+                .toList();
+        return Stream.concat(recent.stream().filter(wanted), kept.stream())
+                .distinct()
+                .limit(limit)
+                .toList();
+    }
+
+    public Uptime ofService(String name) {
+        return uptimes.of(Uptimes.SERVICE + name, clock.instant());
+    }
+
+    public Uptime ofNode(String name) {
+        return uptimes.of(Uptimes.NODE + name, clock.instant());
+    }
+
+    /** How it stood at the last look. */
+    public Condition condition(String service) {
+        return services.getOrDefault(service, Condition.UNKNOWN);
+    }
+
+    /** Of the last minute, at this node's proxies; empty: none of them tells. */
+    public synchronized Optional<Traffic> traffic(String service) {
+        return traffic.values().stream()
+                .flatMap(proxy -> proxy.of(service).stream())
+                .reduce(Traffic::plus);
+    }
+
+    /** The last events as lines, the oldest first, those of earlier processes included. */
+    public List<String> events(int limit) {
+        return events.last(limit);
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+        if (writing.tryLock()) {
+            try {
+                disk.write(() -> write(clock.instant(), true));
+            } finally {
+                writing.unlock();
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package org.bolabaden.outrider.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.observe.EventJson;
+import org.bolabaden.outrider.observe.EventLog;
+import org.bolabaden.outrider.observe.RecordedEvent;
+import org.jspecify.annotations.Nullable;
+
+/** The recent events, of this process and of those before it. */
+final class KeptEvents {
+    private static final long BYTES = 500_000;
+
+    private final Journal journal;
+    private final EventLog events;
+    private final EventJson json;
+    private @Nullable List<String> earlier;
+    private long written;
+
+    KeptEvents(Path file, EventLog events, EventJson json) {
+        this.journal = new Journal(file, BYTES);
+        this.events = events;
+        this.json = json;
+    }
+
+    /** Read when first needed, and before this process adds its own. */
+    private synchronized List<String> earlier() {
+        if (earlier == null) {
+            earlier = journal.newestFirst("")
+                    .filter(KeptEvents::isEvent)
+                    .limit(EventLog.REMEMBERED)
+                    .map(JsonNode::toString)
+                    .toList()
+                    .reversed();
+        }
+        return earlier;
+    }
+
+    private static boolean isEvent(JsonNode line) {
+        try {
+            return line.path("event").isTextual()
+                    && Instant.parse(line.path("ts").asText()).isAfter(Instant.EPOCH);
+        } catch (DateTimeException damaged) {
+            return false;
+        }
+    }
+
+    /** The last ones as lines, the oldest first. */
+    List<String> last(int limit) {
+        List<RecordedEvent> own = tail(events.since(0), limit);
+        return Stream.concat(
+                        tail(earlier(), limit - own.size()).stream(),
+                        own.stream().map(json::line))
+                .toList();
+    }
+
+    private static <T> List<T> tail(List<T> all, int most) {
+        return all.subList(Math.max(0, all.size() - most), all.size());
+    }
+
+    /** Writes those that are new. For one thread. */
+    void write() throws IOException {
+        List<RecordedEvent> news = events.since(written);
+        if (!news.isEmpty()) {
+            var _ = earlier();
+            journal.append(news.stream().map(json::line).toList());
+            written = news.getLast().id();
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.overview;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.drain.Drain;
+import org.bolabaden.outrider.health.Isolation;
+import org.bolabaden.outrider.health.Verdict;
+
+/**
+ * What an overview is made of.
+ *
+ * @param nodes this one first
+ * @param noted causes that need no reasoning, such as a file that is refused
+ */
+public record Facts(
+        Instant now,
+        List<OfNode> nodes,
+        List<OfService> services,
+        List<Drain> drains,
+        Optional<Isolation> isolation,
+        List<Cause> noted) {
+    /** The proxies, as they are called in causes and between nodes. */
+    public static final String HAPROXY = "HAProxy";
+
+    public static final String TRAEFIK = "Traefik";
+
+    /** Whether a node's Outrider answers. */
+    public enum Contact {
+        ANSWERS,
+        /** The last question failed, or none was asked yet. */
+        DOUBTFUL,
+        SILENT,
+        /** It is a host with backends, and no peer. */
+        NONE
+    }
+
+    /**
+     * A node.
+     *
+     * @param since when it came into that contact
+     * @param why it does not answer
+     * @param deadProxies why each is held for dead, by its name
+     * @param planned whether it is drained or in a maintenance window
+     */
+    public record OfNode(
+            String name,
+            Contact contact,
+            Instant since,
+            String why,
+            Map<String, String> deadProxies,
+            boolean planned) {}
+
+    /**
+     * A service.
+     *
+     * @param site whether it speaks HTTP
+     * @param backends without those that are absent
+     * @param deadProxy this node's proxy that its visitors need, if that is dead
+     */
+    public record OfService(
+            String name,
+            boolean site,
+            List<OfBackend> backends,
+            List<String> dependsOn,
+            Optional<String> panic,
+            Optional<String> deadProxy) {}
+
+    /**
+     * A backend.
+     *
+     * @param status by our checks; down too where the proxy has taken it out
+     * @param serving whether it gets new sessions
+     * @param silent whether not even its host answers
+     * @param planned whether it is drained or in a maintenance window
+     */
+    public record OfBackend(
+            String name,
+            String node,
+            Verdict.Status status,
+            boolean serving,
+            boolean silent,
+            boolean planned,
+            Instant since,
+            String why) {
+        boolean isDown() {
+            return status == Verdict.Status.DOWN;
+        }
+
+        boolean isTrouble() {
+            return !planned && (isDown() || status == Verdict.Status.HELD);
+        }
+    }
+
+    OfNode self() {
+        return nodes.getFirst();
+    }
+
+    /** Whether what is known of that node is from before this one was cut off. */
+    boolean isOutOfSight(String node) {
+        return isolation.isPresent() && !node.equals(self().name());
+    }
+}

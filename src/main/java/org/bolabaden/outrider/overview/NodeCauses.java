@@ -1,0 +1,198 @@
+package org.bolabaden.outrider.overview;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.drain.Drain;
+import org.bolabaden.outrider.drain.DrainTarget;
+import org.bolabaden.outrider.health.Isolation;
+import org.bolabaden.outrider.overview.Facts.Contact;
+import org.bolabaden.outrider.overview.Facts.OfBackend;
+import org.bolabaden.outrider.overview.Facts.OfNode;
+import org.bolabaden.outrider.overview.Facts.OfService;
+
+/** How each node stands, and what is wrong with it as a whole. */
+final class NodeCauses {
+    private final Facts facts;
+    private final OverviewWords words;
+    private final ServiceCauses judged;
+    private final Map<String, List<OfBackend>> backends = new HashMap<>();
+    /** By node, the services that are down and have a backend there. */
+    private final Map<String, Set<String>> down = new HashMap<>();
+
+    private final List<Cause> causes = new ArrayList<>();
+    private final Set<String> failed = new HashSet<>();
+    private final Map<String, Condition> conditions = new LinkedHashMap<>();
+
+    NodeCauses(Facts facts, OverviewWords words, ServiceCauses judged) {
+        this.judged = judged;
+        this.facts = facts;
+        this.words = words;
+        for (OfService service : facts.services()) {
+            boolean isDown = judged.conditions().get(service.name()) == Condition.DOWN
+                    && service.deadProxy().isEmpty();
+            for (OfBackend backend : service.backends()) {
+                backends.computeIfAbsent(backend.node(), any -> new ArrayList<>())
+                        .add(backend);
+                if (isDown) {
+                    down.computeIfAbsent(backend.node(), any -> new LinkedHashSet<>())
+                            .add(service.name());
+                }
+            }
+        }
+        facts.isolation().ifPresent(cut -> causes.add(cutOff(cut)));
+        facts.nodes().forEach(node -> conditions.put(node.name(), judge(node)));
+        facts.drains().forEach(drain -> causes.add(drained(drain)));
+    }
+
+    List<Cause> causes() {
+        return causes;
+    }
+
+    /** The nodes whose backends are down for one reason. */
+    Set<String> failed() {
+        return failed;
+    }
+
+    Map<String, Condition> conditions() {
+        return conditions;
+    }
+
+    private Condition judge(OfNode node) {
+        if (facts.isOutOfSight(node.name())) {
+            return Condition.UNKNOWN;
+        }
+        if (node.planned()) {
+            return Condition.PLANNED;
+        }
+        List<OfBackend> own = backends.getOrDefault(node.name(), List.of());
+        new TreeMap<>(node.deadProxies()).forEach((proxy, why) -> causes.add(deadProxy(node, proxy, why)));
+        boolean allDown =
+                own.stream().allMatch(OfBackend::isDown) && own.stream().anyMatch(OfBackend::isTrouble);
+        // One backend alone says nothing of its host.
+        if (allDown && (own.size() > 1 || node.contact() == Contact.SILENT)) {
+            failed.add(node.name());
+            causes.add(failure(node, own));
+            return Condition.DOWN;
+        }
+        if (node.contact() == Contact.SILENT) {
+            causes.add(silent(node));
+        }
+        if (allDown || !node.deadProxies().isEmpty() || facts.isolation().isPresent()) {
+            return Condition.DOWN;
+        }
+        return node.contact() == Contact.SILENT || own.stream().anyMatch(OfBackend::isTrouble)
+                ? Condition.TROUBLE
+                : Condition.WELL;
+    }
+
+    private Cause failure(OfNode node, List<OfBackend> own) {
+        String name = words.node(node.name());
+        boolean host = node.contact() == Contact.NONE
+                ? own.stream().allMatch(OfBackend::silent)
+                : node.contact() != Contact.ANSWERS;
+        List<String> services = judged.withDependents(down.getOrDefault(node.name(), Set.of()));
+        return new Cause(
+                "node",
+                node.name(),
+                services.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
+                host ? name + " is down" : "all backends on " + name + " are down",
+                OverviewWords.count(own.size(), "backend") + ", " + words.affected(services),
+                (host ? "nothing answers there; " : "the host answers; ")
+                        + own.getFirst().name() + ": " + own.getFirst().why(),
+                host
+                        ? "Look at that host's power and network. If it is away on purpose: 'outrider drain " + name
+                                + "'."
+                        : "Look at Docker on " + name + ": 'docker ps -a'.",
+                own.stream()
+                        .map(OfBackend::since)
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow(),
+                Cause.About.ofNode(node.name()),
+                services);
+    }
+
+    private Cause deadProxy(OfNode node, String proxy, String why) {
+        String name = words.node(node.name());
+        List<String> services = facts.services().stream()
+                .filter(service ->
+                        node.equals(facts.self()) && service.deadProxy().equals(Optional.of(proxy)))
+                .map(OfService::name)
+                .toList();
+        return new Cause(
+                "proxy",
+                node.name() + "/" + proxy,
+                Condition.DOWN,
+                proxy + " on " + name + " is down",
+                "visitors who come by it get nothing",
+                why,
+                "Start " + proxy + " on " + name + ". If it runs, correct "
+                        + (proxy.equals(Facts.HAPROXY) ? "haproxy.socket" : "traefik.api") + " in watcher.yaml there.",
+                facts.now(),
+                Cause.About.ofNode(node.name()),
+                services);
+    }
+
+    private Cause silent(OfNode node) {
+        String name = words.node(node.name());
+        return new Cause(
+                "sidecar",
+                node.name(),
+                Condition.TROUBLE,
+                "Outrider on " + name + " does not answer",
+                "its proxies may follow no change",
+                node.why(),
+                "Start it there, or open its api.listen to this node.",
+                node.since(),
+                Cause.About.ofNode(node.name()),
+                List.of());
+    }
+
+    private Cause cutOff(Isolation cut) {
+        String self = facts.self().name();
+        return new Cause(
+                "isolation",
+                self,
+                Condition.DOWN,
+                "this node seems cut off",
+                "nothing is known of the others",
+                cut.reason(),
+                "Look at this node's network, and at the page of another node.",
+                cut.since(),
+                Cause.About.ofNode(self),
+                List.of());
+    }
+
+    private Cause drained(Drain drain) {
+        String target = drain.target().toString();
+        Cause.About about =
+                switch (drain.target()) {
+                    case DrainTarget.OfNode _ -> Cause.About.ofNode(target);
+                    case DrainTarget.OfService _ -> Cause.About.ofService(target);
+                    case DrainTarget.OfBackend of ->
+                        Cause.About.ofService(of.backend().service().value());
+                };
+        String name = about.node().map(words::node).orElse(target);
+        List<OfBackend> there = about.node().map(backends::get).orElse(List.of());
+        boolean stopped = !there.isEmpty() && there.stream().allMatch(OfBackend::isDown);
+        return new Cause(
+                "drain",
+                target + " by " + drain.by(),
+                Condition.PLANNED,
+                name + " is drained" + (stopped ? " and stopped" : ""),
+                drain.reason().orElse(""),
+                "",
+                "'outrider undrain " + name + "' gives it back.",
+                drain.since(),
+                about,
+                List.of());
+    }
+}

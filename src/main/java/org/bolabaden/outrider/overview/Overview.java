@@ -1,0 +1,42 @@
+package org.bolabaden.outrider.overview;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * How everything stands, as seen from one node.
+ *
+ * @param headline the one sentence on top
+ * @param causes the worst first
+ */
+public record Overview(
+        Condition condition,
+        String headline,
+        List<Cause> causes,
+        Map<String, Condition> services,
+        Map<String, Condition> nodes) {
+    private static final Comparator<Cause> WORST_FIRST = Comparator.comparing(Cause::condition)
+            .thenComparing(cause -> -cause.down().size())
+            .thenComparing(cause -> cause.about().service().isPresent());
+
+    /** Reasons from symptoms to causes, in a time that grows as the backends do. */
+    public static Overview of(Facts facts) {
+        OverviewWords words = new OverviewWords(facts);
+        ServiceCauses services = new ServiceCauses(facts, words);
+        NodeCauses nodes = new NodeCauses(facts, words, services);
+        List<Cause> causes = Stream.of(nodes.causes(), facts.noted(), services.causes(nodes.failed()))
+                .flatMap(List::stream)
+                .sorted(WORST_FIRST)
+                .toList();
+        Headline top = Headline.of(facts, words, causes, services.conditions());
+        return new Overview(top.condition(), top.text(), causes, services.conditions(), nodes.conditions());
+    }
+
+    /** The same with each cause changed so. */
+    public Overview with(UnaryOperator<Cause> change) {
+        return new Overview(condition, headline, causes.stream().map(change).toList(), services, nodes);
+    }
+}

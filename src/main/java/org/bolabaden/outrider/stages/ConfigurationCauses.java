@@ -1,0 +1,87 @@
+package org.bolabaden.outrider.stages;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.distribution.DistributionStatus;
+import org.bolabaden.outrider.dns.DnsStatus;
+import org.bolabaden.outrider.overview.Cause;
+import org.bolabaden.outrider.render.OutputStatus;
+
+/** What is wrong with this node's files and with the services outside, each with its next step. */
+final class ConfigurationCauses {
+    private final List<Cause> causes = new ArrayList<>();
+    private final Instant now;
+
+    private ConfigurationCauses(Instant now) {
+        this.now = now;
+    }
+
+    static List<Cause> of(Stages stages, Instant now) {
+        ConfigurationCauses found = new ConfigurationCauses(now);
+        if (stages.registry().isHeld()) {
+            found.add(
+                    "registry_held",
+                    stages.registry().error(),
+                    "a change that removes most services is held",
+                    "Put them back. If it is meant: 'outrider render --allow-shrink'.");
+        } else {
+            found.add(
+                    "registry",
+                    stages.registry().error(),
+                    "an earlier registry runs",
+                    "Correct the files: 'outrider lint' names each mistake.");
+        }
+        DistributionStatus distribution = stages.distribution().status();
+        found.add(
+                "distribution",
+                distribution.remoteError(),
+                "git fetch failed",
+                "Look at the repository, and at distribution.yaml.");
+        found.add(
+                "conflict",
+                distribution.conflicts().stream().reduce((one, other) -> one + ", " + other),
+                "a conflict copy of Syncthing is not read",
+                "Merge it into the original, then delete it.");
+        found.add(
+                "dns",
+                stages.records().status().flatMap(DnsStatus::complaint),
+                "the public DNS records are not right",
+                "'outrider dns plan' shows what differs.");
+        found.add(
+                "discovery",
+                stages.discovery()
+                        .status()
+                        .fault()
+                        .filter(any -> stages.traefik().silence().isEmpty()),
+                "new containers are not found",
+                "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.");
+        found.add(
+                "stuck",
+                stages.faults().keySet().stream().reduce((one, other) -> one + ", " + other),
+                "a part of Outrider hangs",
+                "Restart Outrider. The proxies go on meanwhile.");
+        stages.outputs().statuses().forEach(found::add);
+        return found.causes;
+    }
+
+    private void add(String kind, Optional<String> why, String title, String next) {
+        why.ifPresent(reason -> causes.add(Cause.ofConfiguration(kind, "", title, reason, next, now)));
+    }
+
+    private void add(OutputStatus output) {
+        if (output.state() != OutputStatus.State.LIVE && output.state() != OutputStatus.State.CHECKING) {
+            Path file = output.template().output();
+            causes.add(Cause.ofConfiguration(
+                    "output",
+                    file.toString(),
+                    file.getFileName() + " is not up to date",
+                    file + " is " + output.state().word() + ": "
+                            + output.reason().orElse(""),
+                    "'outrider render --diff' shows what is missing.",
+                    output.since()));
+        }
+    }
+}

@@ -1,0 +1,47 @@
+// How it has been: the bar of the last day, uptime, response times and incidents.
+import { CONDITIONS } from "./condition.js";
+import { el, facts } from "./dom.js";
+import { draw, sparkline } from "./sparkline.js";
+import { lasting, milliseconds, time } from "./times.js";
+
+/** Colours a bar by a letter for each hour. One element, since there is a bar for each service. */
+export function paint(bar, hours) {
+  if (bar.hours === hours) return;
+  bar.hours = hours;
+  const at = (hour) => `${(100 * hour) / hours.length}%`;
+  const stops = [...hours.matchAll(/(.)\1*/g)].map((run) => `var(--h${run[1]}) ${at(run.index)} ${at(run.index + run[0].length)}`);
+  bar.style.background = `linear-gradient(to right, ${stops.join()})`;
+}
+
+/** A share in per cent; nothing where none is known. */
+export const percent = (share) => (share === undefined ? "" : `${Math.floor(share * 100 + 1e-6) / 100} %`);
+
+/** An incident as an item of a list. */
+export function incident(one) {
+  const { sign, kind } = CONDITIONS[one.condition];
+  return el("li", { title: one.why }, time(one.began), " ", el("span", { "data-kind": kind }, `${sign} ${one.text}`), " ",
+    el("span", { class: "quiet" }, one.ended ? `for ${lasting(new Date(one.ended) - new Date(one.began))}` : "goes on"));
+}
+
+/** Shows the last incidents. */
+export function render(incidents) {
+  document.querySelector("#incidents ol").replaceChildren(...(incidents.length > 0 ? incidents.map(incident) : [el("li", { class: "quiet" }, "None so far.")]));
+}
+
+/** The part of a sheet that tells it. */
+export function history(uptime, incidents) {
+  if (!uptime) return [];
+  const bar = el("span", { class: "hours" });
+  paint(bar, uptime.hours);
+  const took = uptime.response_micros.filter((micros) => micros > 0);
+  const line = sparkline();
+  draw(line, uptime.response_micros, uptime.hours.length);
+  return [
+    el("h3", {}, "Uptime"), bar,
+    facts(["24 hours", percent(uptime.day)], ["30 days", percent(uptime.month)], ["A year", percent(uptime.year)]),
+    took.length > 0 && el("div", { class: "course" }, line,
+      el("p", { class: "quiet" }, `Response time by the hour: ${milliseconds(Math.min(...took) / 1000)} to ${milliseconds(Math.max(...took) / 1000)}`)),
+    incidents.length > 0 && el("h3", {}, "Incidents"),
+    incidents.length > 0 && el("ol", { class: "plain" }, incidents.map(incident)),
+  ].filter(Boolean);
+}

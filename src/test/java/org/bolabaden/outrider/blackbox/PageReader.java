@@ -1,0 +1,75 @@
+package org.bolabaden.outrider.blackbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.deque.html.axecore.playwright.AxeBuilder;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.ColorScheme;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Somebody who opens the page because something may be wrong. */
+record PageReader(Page page) {
+    /** Then axe looks at each size in each light, and the pictures of the manual are taken anew. */
+    private static final boolean THOROUGH = Boolean.getBoolean("outrider.update-docs");
+
+    private static final int TABLET = 820;
+
+    static PageReader at(Chromium chromium, int port, String query) {
+        return new PageReader(chromium.open("http://127.0.0.1:" + port + "/" + query, ColorScheme.LIGHT, Chromium.DESK)
+                .page());
+    }
+
+    PageReader reads(String place, String text) {
+        PlaywrightAssertions.assertThat(page.locator(place))
+                .containsText(
+                        text, new LocatorAssertions.ContainsTextOptions().setTimeout(Sidecar.PATIENCE.toMillis()));
+        return this;
+    }
+
+    PageReader awaits(String headline) {
+        PlaywrightAssertions.assertThat(page.locator("#headline"))
+                .hasText(headline, new LocatorAssertions.HasTextOptions().setTimeout(Sidecar.PATIENCE.toMillis()));
+        return this;
+    }
+
+    /** That sentence stands on top, in that colour, on three sizes, light and dark. */
+    PageReader findsOnTop(String condition, String headline) {
+        awaits(headline);
+        assertThat(page.locator("#summary").getAttribute("data-is")).isEqualTo(condition);
+        for (int width : List.of(Chromium.PHONE, TABLET, Chromium.DESK)) {
+            for (ColorScheme scheme : List.of(ColorScheme.DARK, ColorScheme.LIGHT)) {
+                turnTo(scheme, width);
+                PlaywrightAssertions.assertThat(page.locator("#headline")).isInViewport();
+                page.waitForCondition(() -> page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+                        .equals(true));
+                if (THOROUGH || (width == Chromium.PHONE && scheme == ColorScheme.DARK)) {
+                    assertThat(violations(new AxeBuilder(page)))
+                            .as("%s at %d", scheme, width)
+                            .isEmpty();
+                }
+            }
+        }
+        return this;
+    }
+
+    static List<String> violations(AxeBuilder axe) {
+        return axe.analyze().getViolations().stream()
+                .map(rule -> rule.getId() + ": " + rule.getNodes().getFirst().getHtml())
+                .toList();
+    }
+
+    private void turnTo(ColorScheme scheme, int width) {
+        page.setViewportSize(width, 800);
+        page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
+    }
+
+    void picture(String name, ColorScheme scheme, int width) {
+        if (THOROUGH) {
+            turnTo(scheme, width);
+            page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("docs/images", name + ".png")));
+        }
+    }
+}
