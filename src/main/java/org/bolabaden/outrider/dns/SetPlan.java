@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.dns;
 
 import java.util.List;
+import java.util.Map;
 import org.bolabaden.outrider.observe.Worded;
 
 /**
@@ -46,5 +47,17 @@ public record SetPlan(RecordKey key, Standing standing, String reason, List<Chan
 
     static SetPlan changing(RecordKey key, List<? extends Change> changes) {
         return new SetPlan(key, Standing.CHANGING, changes.getFirst().reason(), List.copyOf(changes));
+    }
+
+    /** The same, unless its name is one of those, which have a record of that type and so can have no address. */
+    public SetPlan beside(Map<String, String> obstacles) {
+        String type = obstacles.get(key.name());
+        return type == null
+                ? this
+                : settled(
+                        key,
+                        Standing.REFUSED,
+                        "the name's " + type
+                                + " record allows no address beside it; delete that record, or take the name out of dns.names");
     }
 }

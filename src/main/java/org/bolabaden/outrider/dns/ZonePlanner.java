@@ -48,7 +48,28 @@ public final class ZonePlanner {
                                 .filter(record -> record.key().equals(key))
                                 .sorted(ORDER)
                                 .toList())));
-        return List.copyOf(plans);
+        return plans.stream().map(plan -> planner.proxiedAlike(plan, observed)).toList();
+    }
+
+    /** One proxied record has all of its name proxied, whatever their type. */
+    private SetPlan proxiedAlike(SetPlan plan, List<ZoneRecord> observed) {
+        return observed.stream()
+                .filter(record -> plan.standing() == Standing.PUBLISHED
+                        && !isOwn(record)
+                        && record.key().name().equals(plan.key().name())
+                        && record.proxied() != wanted.proxied())
+                .min(ORDER)
+                .map(
+                        other -> SetPlan.settled(
+                                plan.key(),
+                                Standing.REFUSED,
+                                "this node's record is there, but that of "
+                                        + other.mark()
+                                                .node()
+                                                .orElse(other.address().getHostAddress())
+                                        + (other.proxied() ? " is proxied" : " is not proxied")
+                                        + ", and Cloudflare proxies all of a name when one is; give all nodes the same dns.proxied"))
+                .orElse(plan);
     }
 
     private SetPlan plan(RecordKey key, DesiredRecord wish, List<ZoneRecord> set) {

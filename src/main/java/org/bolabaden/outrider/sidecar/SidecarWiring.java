@@ -166,7 +166,8 @@ class SidecarWiring {
                 new PublicRecords.Seams(
                         settings.node().value(),
                         () -> drains.inForce().ofNode(name -> services.get().isSelf(name, settings.node())),
-                        () -> peers.fleet().lost()),
+                        () -> peers.fleet().lost(),
+                        () -> peers.fleet().members().size() + 1),
                 vertx,
                 System.getenv(),
                 events,

@@ -29,6 +29,11 @@ final class CloudflareAnswers {
     /** A record with the same name, type and address is there already, by both codes. */
     private static final Set<Integer> TAKEN = Set.of(81057, 81058);
 
+    /** A CNAME or NS record has the name. */
+    private static final Set<Integer> IN_THE_WAY = Set.of(81053, 81054, 81056);
+    /** What is wrong with a token may come with 400, as all else does that is wrong with a request. */
+    private static final Set<Integer> NO_TOKEN = Set.of(6003, 9106, 9109, 10000, 10001);
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private CloudflareAnswers() {}
@@ -68,18 +73,22 @@ final class CloudflareAnswers {
                         .shown(secrets.without("Cloudflare: HTTP " + reply.status() + said(answer, reply.body()))),
                 LONGEST_TOLD);
         if (reply.status() == TOO_MANY) {
-            throw ZoneException.limited(words, pause(reply));
+            throw ZoneException.limited(
+                    words + "; if it lasts, raise dns.interval, or see who else uses the account", pause(reply));
         }
         boolean conflict = codes.contains(GONE)
                 || codes.stream().anyMatch(TAKEN::contains)
                 || (reply.status() == NOT_FOUND && codes.isEmpty());
         throw conflict
                 ? ZoneException.conflict(words)
-                : ZoneException.limited(words + remedy(reply.status()), pause(reply));
+                : ZoneException.limited(words + remedy(reply.status(), codes), pause(reply));
     }
 
-    private static String remedy(int status) {
-        return status == 400 || status == 401 || status == 403
+    private static String remedy(int status, List<Integer> codes) {
+        if (codes.stream().anyMatch(IN_THE_WAY::contains)) {
+            return "; delete that record, or take the name out of dns.names";
+        }
+        return codes.stream().anyMatch(NO_TOKEN::contains) || status == 401 || status == 403
                 ? "; expected a token with the permission DNS Edit of this zone"
                 : "";
     }

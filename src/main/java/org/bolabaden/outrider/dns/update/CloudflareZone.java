@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,7 @@ final class CloudflareZone implements Zone {
     private final Map<String, String> environment;
     private final HttpCaller web;
     private final RequestBudget budget;
+    private final Map<String, String> obstacles = new HashMap<>();
     private Optional<String> found = Optional.empty();
 
     CloudflareZone(Cloudflare settings, Map<String, String> environment, HttpCaller web, RequestBudget budget) {
@@ -50,14 +53,29 @@ final class CloudflareZone implements Zone {
         ProviderCredentials secrets = secrets();
         String zone = zone(secrets, names);
         List<ZoneRecord> records = new ArrayList<>();
+        obstacles.clear();
         for (String name : names) {
             for (JsonNode record : pages(secrets, "/zones/" + zone + "/dns_records?name=" + encoded(name))) {
+                if (record.path("type").asText().equals("CNAME")
+                        && record.path("name").asText().equalsIgnoreCase(name)) {
+                    obstacles.put(name, "CNAME");
+                }
                 CloudflareAnswers.record(record)
                         .filter(one -> one.key().name().equals(name))
                         .ifPresent(records::add);
             }
         }
         return List.copyOf(records);
+    }
+
+    @Override
+    public Map<String, String> obstacles() {
+        return obstacles;
+    }
+
+    @Override
+    public Duration leastPause(int names, int nodes) {
+        return RequestBudget.shared((long) nodes * names * Math.ceilDiv(nodes, PER_PAGE));
     }
 
     private List<JsonNode> pages(ProviderCredentials secrets, String path) throws ZoneException, InterruptedException {

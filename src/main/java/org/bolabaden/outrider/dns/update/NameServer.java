@@ -1,10 +1,13 @@
 package org.bolabaden.outrider.dns.update;
 
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.nio.BufferUnderflowException;
 import java.time.Duration;
 import java.util.List;
@@ -68,6 +71,9 @@ record NameServer(Endpoint endpoint) {
             return answer;
         } catch (SocketTimeoutException late) {
             throw new IOException("no answer within " + DEADLINE.toSeconds() + " s", late);
+        } catch (SocketException | EOFException | UnknownHostException gone) {
+            // In the same words however it went, so that it is told once.
+            throw new IOException("it cannot be reached over TCP; start it, or correct dns.server", gone);
         } catch (BufferUnderflowException cut) {
             throw new IOException("the answer is cut off", cut);
         }

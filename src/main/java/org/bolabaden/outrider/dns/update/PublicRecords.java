@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.dns.DnsStatus;
@@ -44,8 +45,10 @@ public final class PublicRecords implements Stage {
      * @param node this node's name
      * @param drained whether this node is drained now
      * @param deadSince the nodes that a majority of all peers has seen dead without a break, and since when
+     * @param nodes how many there are, this one included
      */
-    public record Seams(String node, BooleanSupplier drained, Supplier<Map<NodeName, Instant>> deadSince) {}
+    public record Seams(
+            String node, BooleanSupplier drained, Supplier<Map<NodeName, Instant>> deadSince, IntSupplier nodes) {}
 
     /** Keeps nothing before {@link #follow}. */
     public PublicRecords(

@@ -101,10 +101,22 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
         if (nextLook - System.nanoTime() <= 0
                 || known.filter(before -> !before.equals(now)).isPresent()) {
             known = Optional.of(now);
-            Duration rest = look();
+            Duration rest = Collections.max(List.of(look(), leastPause()));
             nextLook = System.nanoTime() + rest.toNanos();
         }
         return Collections.min(List.of(TICK, Duration.ofNanos(nextLook - System.nanoTime())));
+    }
+
+    /** The provider's limit is that of all nodes together: the peers, or those whose records are there. */
+    private Duration leastPause() {
+        int seen = (int) status.sets().stream()
+                .flatMap(set -> set.observed().stream())
+                .flatMap(record -> record.mark().node().stream())
+                .distinct()
+                .count();
+        return tools.zone()
+                .leastPause(
+                        settings.names().size(), Math.max(seen, seams.nodes().getAsInt()));
     }
 
     private Duration look() throws InterruptedException {

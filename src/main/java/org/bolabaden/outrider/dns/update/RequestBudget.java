@@ -6,11 +6,13 @@ import java.util.Deque;
 
 /**
  * So many requests in any window of time, and the next waits. Cloudflare takes 1,200 in five minutes of a user, with all
- * nodes and tools together: a node keeps to a quarter of that.
+ * nodes and tools together: a node keeps to a quarter of that, and all nodes at rest to half.
  */
 final class RequestBudget {
     static final int CLOUDFLARE_MOST = 300;
     static final Duration CLOUDFLARE_WINDOW = Duration.ofMinutes(5);
+
+    private static final int FLEET_MOST = 600;
 
     private final int most;
     private final long window;
@@ -19,6 +21,11 @@ final class RequestBudget {
     RequestBudget(int most, Duration window) {
         this.most = most;
         this.window = window.toNanos();
+    }
+
+    /** How long the whole fleet has to take for so many requests. */
+    static Duration shared(long requests) {
+        return CLOUDFLARE_WINDOW.multipliedBy(requests).dividedBy(FLEET_MOST);
     }
 
     /** Waits until a request may be made, and counts it. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.dns.Change;
 import org.bolabaden.outrider.dns.OwnerTag;
 import org.bolabaden.outrider.dns.RecordKey;
@@ -33,6 +34,7 @@ final class Rfc2136Zone implements Zone {
     private final Rfc2136 settings;
     private final int markTtl;
     private final NameServer server;
+    private final Map<String, String> obstacles = new HashMap<>();
     private final Map<String, Sets> read = new HashMap<>();
 
     /** What a name has, as it was read last: addresses of both kinds, and marks. */
@@ -55,12 +57,23 @@ final class Rfc2136Zone implements Zone {
     public List<ZoneRecord> records(List<String> names) throws ZoneException {
         List<ZoneRecord> records = new ArrayList<>();
         read.clear();
+        obstacles.clear();
         try {
             Optional<TsigKey> key = key();
             for (String name : names) {
-                List<WireRecord> marks = ask(marks(name), WireRecord.TXT, key);
+                if (!own(name, WireRecord.CNAME, any -> false, key).isEmpty()) {
+                    obstacles.put(name, "CNAME");
+                    continue;
+                }
+                List<WireRecord> marks = own(
+                        marks(name),
+                        WireRecord.TXT,
+                        text -> OwnerTag.read(text.text()).node().isPresent(),
+                        key);
                 Sets sets = new Sets(
-                        addresses(name, RecordType.A, marks, key), addresses(name, RecordType.AAAA, marks, key), marks);
+                        own(name, WireRecord.A, any -> !marks.isEmpty(), key),
+                        own(name, WireRecord.AAAA, any -> !marks.isEmpty(), key),
+                        marks);
                 read.put(name, sets);
                 for (RecordType type : RecordType.values()) {
                     for (WireRecord record : sets.of(type)) {
@@ -72,6 +85,11 @@ final class Rfc2136Zone implements Zone {
             throw failure(silent);
         }
         return List.copyOf(records);
+    }
+
+    @Override
+    public Map<String, String> obstacles() {
+        return obstacles;
     }
 
     private Optional<TsigKey> key() throws IOException {
@@ -89,25 +107,23 @@ final class Rfc2136Zone implements Zone {
         if (answer.rcode() != 0 && answer.rcode() != NXDOMAIN) {
             throw new IOException(NameServer.words(answer.rcode()));
         }
-        if (answer.answers().stream()
-                .anyMatch(record ->
-                        record.type() == WireRecord.CNAME && record.name().equals(name))) {
-            throw new IOException(name + " is a CNAME, expected addresses or nothing there");
-        }
+
         return answer.answers().stream()
                 .filter(record -> record.type() == type && record.name().equals(name))
                 .toList();
     }
 
-    /** The name's own: what a wildcard answers for it is not there. */
-    private List<WireRecord> addresses(String name, RecordType type, List<WireRecord> marks, Optional<TsigKey> key)
+    /** The name's own: what a wildcard answers for it is not there. Only an update can tell, and is spared where a record is certain. */
+    private List<WireRecord> own(String name, int type, Predicate<WireRecord> certain, Optional<TsigKey> key)
             throws IOException {
-        List<WireRecord> found = ask(name, WireRecord.type(type), key);
-        if (found.isEmpty() || !marks.isEmpty() || name.startsWith("*.") || name.equals(settings.zone())) {
+        List<WireRecord> found = ask(name, type, key);
+        if (found.isEmpty()
+                || found.stream().anyMatch(certain)
+                || name.equals("*." + settings.zone())
+                || name.equals(settings.zone())) {
             return found;
         }
-        int rcode = server.update(
-                        settings.zone(), List.of(WireRecord.demanded(name, WireRecord.type(type))), List.of(), key)
+        int rcode = server.update(settings.zone(), List.of(WireRecord.demanded(name, type)), List.of(), key)
                 .rcode();
         if (rcode == 0) {
             return found;

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.dns.update;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.dns.Change;
@@ -29,6 +30,16 @@ public interface Zone {
      * @throws InterruptedException when the thread is to end
      */
     List<ZoneRecord> records(List<String> names) throws ZoneException, InterruptedException;
+
+    /** Those of the names that {@link #records} read last which can have no addresses, each with the type of record that it has. */
+    default Map<String, String> obstacles() {
+        return Map.of();
+    }
+
+    /** The least time between two readings of so many names, when so many nodes do the same. */
+    default Duration leastPause(int names, int nodes) {
+        return Duration.ZERO;
+    }
 
     /**
      * Makes one change, which was planned for what {@link #records} returned last. When it fails it may have been made all the same.

@@ -46,6 +46,7 @@ public final class CloudflareStandIn implements AutoCloseable {
     private int port;
     private int made;
     private volatile int failing;
+    private volatile String token = TOKEN;
     private volatile int limit = 1_200;
     private volatile Duration window = Duration.ofMinutes(5);
     private volatile boolean hanging;
@@ -101,6 +102,11 @@ public final class CloudflareStandIn implements AutoCloseable {
         failing = times;
     }
 
+    /** The token has expired, and this is the next one. */
+    public void wants(String other) {
+        token = other;
+    }
+
     /** Takes calls and answers none. */
     public void hanging(boolean now) {
         hanging = now;
@@ -143,6 +149,10 @@ public final class CloudflareStandIn implements AutoCloseable {
                         .put("proxied", false)
                         .put("comment", comment));
         return id;
+    }
+
+    public synchronized void proxy(String id, boolean proxied) {
+        records.get(id).put("proxied", proxied);
     }
 
     public synchronized void remove(String id) {
@@ -238,7 +248,7 @@ public final class CloudflareStandIn implements AutoCloseable {
                     .put("message", "Invalid format for Authorization header");
             return Reply.of(400, refused);
         }
-        if (!authorization.equals("Bearer " + TOKEN)) {
+        if (!authorization.equals("Bearer " + token)) {
             return Reply.of(403, error(9109, "Invalid access token"));
         }
         return route(call.substring(0, call.indexOf(' ')), path, query, body);
@@ -322,6 +332,11 @@ public final class CloudflareStandIn implements AutoCloseable {
         }
         if (record.path("comment").asText("").length() > LONGEST_COMMENT) {
             return Reply.of(400, error(9300, "DNS record comment exceeds the maximum length"));
+        }
+        if (records.values().stream()
+                .anyMatch(other -> other.path("name").equals(record.path("name"))
+                        && other.path("type").asText().equals("CNAME"))) {
+            return Reply.of(400, error(81054, "A CNAME record with that host already exists."));
         }
         boolean taken = records.values().stream()
                 .anyMatch(other -> !other.path("id").asText().equals(id)

@@ -1,38 +1,71 @@
 package org.bolabaden.outrider.dns.update;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
+import java.util.Optional;
+import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.process.FreePorts;
+import org.bolabaden.outrider.process.RunningServer;
+import org.bolabaden.outrider.registry.Endpoint;
 
-/** A real BIND with the zone example.org, which takes updates that are signed with a key of tsig-keygen. */
+/** A real name server with the zone example.org, which takes updates that are signed with a key of tsig-keygen. */
 public final class NamedServer implements AutoCloseable {
+    private static final String ZONE = """
+            $TTL 300
+            @ IN SOA ns.example.org. hostmaster.example.org. 1 3600 600 86400 60
+            @ IN NS ns.example.org.
+            ns IN A 127.0.0.1
+            *.spf IN TXT "v=spf1 -all"
+            *.spf IN A 203.0.113.99
+            *.parked IN CNAME ns.example.org.
+            alias IN CNAME elsewhere.example.net.
+            """;
+
     private final Path directory;
     private final Path key;
     private final int port;
-    private final Process process;
+    private final RunningServer server;
 
-    public NamedServer(Path parent) throws Exception {
-        directory = Files.createDirectories(parent.resolve("named"));
-        key = directory.resolve("outrider.key");
-        Files.writeString(key, run("tsig-keygen", "-a", "hmac-sha256", "outrider-node1"));
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
+    /** Which. */
+    public enum Program {
+        BIND,
+        KNOT,
+        POWERDNS
+    }
+
+    public NamedServer(Path parent) throws IOException {
+        this(parent, Program.BIND, FreePorts.next());
+    }
+
+    /** With the key of the one that was in that directory before, and none of its records. */
+    public NamedServer(Path parent, Program program, int port) throws IOException {
+        this.port = port;
+        directory = Files.createDirectories(parent.resolve(program.name()));
+        key = parent.resolve("outrider.key");
+        if (!Files.exists(key)) {
+            Files.writeString(key, run("tsig-keygen", "-a", "hmac-sha256", "outrider-node1"));
         }
-        Files.writeString(directory.resolve("example.org.zone"), """
-                $TTL 300
-                @ IN SOA ns.example.org. hostmaster.example.org. 1 3600 600 86400 60
-                @ IN NS ns.example.org.
-                ns IN A 127.0.0.1
-                """);
+        String secret = Files.readString(key).split("\"", -1)[3];
+        Files.writeString(directory.resolve("example.org.zone"), ZONE);
+        server = switch (program) {
+            case BIND -> bind();
+            case KNOT -> knot(secret);
+            case POWERDNS -> powerDns(secret);
+        };
+        await().atMost(Duration.ofSeconds(30))
+                .ignoreExceptions()
+                .until(() -> !new NameServer(new Endpoint("127.0.0.1", port))
+                        .query("ns.example.org", WireRecord.A, Optional.empty())
+                        .answers()
+                        .isEmpty());
+    }
+
+    private RunningServer bind() throws IOException {
         Files.writeString(directory.resolve("named.conf"), """
                 include "%1$s";
                 options {
@@ -47,36 +80,56 @@ public final class NamedServer implements AutoCloseable {
                 controls { };
                 zone "example.org" { type primary; file "example.org.zone"; allow-update { key "outrider-node1"; }; };
                 """.formatted(key, directory, port));
-        process = new ProcessBuilder(
-                        "named",
-                        "-g",
-                        "-n",
-                        "1",
-                        "-c",
-                        directory.resolve("named.conf").toString())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("named.log").toFile())
-                .start();
-        Awaitility.await().atMost(Duration.ofSeconds(30)).until(this::answers);
+        return new RunningServer(directory, port, "named", "-g", "-n", "1", "-c", "named.conf");
     }
 
-    private static String run(String... command) throws Exception {
-        Process run = new ProcessBuilder(List.of(command)).start();
-        String out = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        run.waitFor();
-        return out;
+    private RunningServer knot(String secret) throws IOException {
+        Files.writeString(directory.resolve("knot.conf"), """
+                server:
+                  rundir: %1$s
+                  listen: 127.0.0.1@%2$d
+                database:
+                  storage: %1$s
+                key:
+                  - id: outrider-node1
+                    algorithm: hmac-sha256
+                    secret: %3$s
+                acl:
+                  - id: outrider
+                    key: outrider-node1
+                    action: update
+                zone:
+                  - domain: example.org
+                    storage: %1$s
+                    acl: outrider
+                """.formatted(directory, port, secret));
+        return new RunningServer(directory, port, "knotd", "-c", "knot.conf");
     }
 
-    private boolean answers() throws IOException {
-        if (!process.isAlive()) {
-            throw new AssertionError(Files.readString(directory.resolve("named.log")));
-        }
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 500);
-            return true;
-        } catch (IOException notYet) {
-            return false;
-        }
+    private RunningServer powerDns(String secret) throws IOException {
+        Files.writeString(directory.resolve("pdns.conf"), """
+                launch=gsqlite3
+                gsqlite3-database=%1$s/zones.db
+                socket-dir=%1$s
+                local-address=127.0.0.1:%2$d
+                dnsupdate=yes
+                security-poll-suffix=
+                """.formatted(directory, port));
+        run(
+                "python3",
+                "-c",
+                "import sqlite3, sys; sqlite3.connect('zones.db').executescript(open(sys.argv[1]).read())",
+                "/usr/share/pdns-backend-sqlite3/schema/schema.sqlite3.sql");
+        run("pdnsutil", "--config-dir=.", "load-zone", "example.org", "example.org.zone");
+        run("pdnsutil", "--config-dir=.", "import-tsig-key", "outrider-node1", "hmac-sha256", secret);
+        run("pdnsutil", "--config-dir=.", "set-meta", "example.org", "TSIG-ALLOW-DNSUPDATE", "outrider-node1");
+        return new RunningServer(directory, port, "pdns_server", "--config-dir=.");
+    }
+
+    private String run(String program, String... arguments) {
+        Pki.Programs.Ended ended = Pki.Programs.run(directory, program, arguments);
+        assertThat(ended.exit()).as(ended.text()).isZero();
+        return ended.text();
     }
 
     public Path key() {
@@ -89,13 +142,6 @@ public final class NamedServer implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroy();
-        try {
-            if (!process.waitFor(10, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-            }
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        }
+        server.close();
     }
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.bolabaden.outrider.dns.DnsStatus;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.registry.DnsSettings;
@@ -52,7 +53,7 @@ class PublicRecordsTest {
     void start() throws Exception {
         api = new CloudflareStandIn();
         records = new PublicRecords(
-                new PublicRecords.Seams("node1", () -> false, deaths::get),
+                new PublicRecords.Seams("node1", () -> false, deaths::get, () -> 1),
                 vertx,
                 Map.of("CF_API_TOKEN", CloudflareStandIn.TOKEN),
                 events::add,
@@ -206,5 +207,49 @@ class PublicRecordsTest {
                         .counter()
                         .count())
                 .isEqualTo(3);
+    }
+
+    private void awaitComplaint(String words) {
+        await().atMost(PATIENCE)
+                .until(() -> records.status()
+                        .flatMap(DnsStatus::complaint)
+                        .orElse("")
+                        .contains(words));
+    }
+
+    @Test
+    void anAliasAtTheNameIsToldAsThatAndNothingIsTriedUntilItIsGone() {
+        String alias = api.put(NAME, "CNAME", "t1.tunnel.example", "");
+        records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT)));
+
+        awaitComplaint("CNAME");
+        assertThat(api.changes()).isEmpty();
+
+        api.remove(alias);
+        awaitRecords("203.0.113.1 outrider node=node1");
+    }
+
+    @Test
+    void aProxiedRecordOfAnotherNodeIsToldSinceItDecidesForAll() {
+        String other = api.put(NAME, "AAAA", "2001:db8::2", "outrider node=node2");
+        api.proxy(other, true);
+        records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT)));
+
+        awaitComplaint("node2 is proxied");
+        assertThat(api.of(NAME)).hasSize(2);
+
+        api.proxy(other, false);
+        await().atMost(PATIENCE).until(() -> records.status().orElseThrow().isRight());
+    }
+
+    @Test
+    void oneOfAHundredNodesLeavesTheOthersTheirShareOfRequests() {
+        IntStream.rangeClosed(2, 100)
+                .forEach(node -> api.put(NAME, "A", "203.0.113." + node, "outrider node=node" + node));
+        records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT)));
+        await().atMost(PATIENCE).until(() -> records.status().orElseThrow().isRight());
+        int asked = api.calls().size();
+
+        await().during(Duration.ofSeconds(3)).until(() -> api.calls().size() == asked);
     }
 }

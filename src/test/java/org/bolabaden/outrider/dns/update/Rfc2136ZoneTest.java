@@ -7,35 +7,52 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.dns.Change;
 import org.bolabaden.outrider.dns.Change.Purpose;
+import org.bolabaden.outrider.dns.DesiredRecord;
+import org.bolabaden.outrider.dns.DesiredRecords;
+import org.bolabaden.outrider.dns.DnsStatus;
 import org.bolabaden.outrider.dns.OwnerTag;
 import org.bolabaden.outrider.dns.RecordKey;
 import org.bolabaden.outrider.dns.ZoneRecord;
+import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.registry.DnsSettings.RecordType;
 import org.bolabaden.outrider.registry.DnsSettings.Rfc2136;
 import org.bolabaden.outrider.registry.Endpoint;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Against a real BIND. Each test has names of its own. */
+/** Against real name servers. Each test has names of its own. */
 @Tag("slow")
+@ParameterizedClass
+@EnumSource(NamedServer.Program.class)
 class Rfc2136ZoneTest {
+    @Parameter
+    NamedServer.Program program;
+
     @TempDir
     static Path directory;
 
     private static NamedServer named;
 
-    @BeforeAll
-    static void start() throws Exception {
-        named = new NamedServer(directory);
+    @BeforeParameterizedClassInvocation
+    static void start(NamedServer.Program program) throws Exception {
+        named = new NamedServer(directory, program, FreePorts.next());
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() {
         named.close();
     }
@@ -129,7 +146,11 @@ class Rfc2136ZoneTest {
         ZoneException refused = catchThrowableOfType(
                 ZoneException.class, () -> zone.apply(new Change.Create(record, Purpose.PUBLISH, "test")));
 
-        assertThat(refused).hasMessageContaining("REFUSED: it is not allowed, expected allow-update");
+        assertThat(refused)
+                .hasMessageContaining(
+                        program == NamedServer.Program.KNOT
+                                ? "does not take the key"
+                                : "REFUSED: it is not allowed, expected allow-update");
     }
 
     @Test
@@ -144,8 +165,14 @@ class Rfc2136ZoneTest {
         ZoneException badName = catchThrowableOfType(
                 ZoneException.class, () -> zone(Optional.of(name)).records(List.of("key.example.org")));
 
-        assertThat(badSecret).hasMessageContaining("BADSIG").hasMessageNotContaining("c2Vjcm");
-        assertThat(badName).hasMessageContaining("BADKEY").hasMessageNotContaining("c2Vjcm");
+        // PowerDNS does not say which.
+        boolean vague = program == NamedServer.Program.POWERDNS;
+        assertThat(badSecret)
+                .hasMessageContaining(vague ? "does not take the key" : "BADSIG")
+                .hasMessageNotContaining("c2Vjcm");
+        assertThat(badName)
+                .hasMessageContaining(vague ? "does not take the key" : "BADKEY")
+                .hasMessageNotContaining("c2Vjcm");
     }
 
     @Test
@@ -159,5 +186,30 @@ class Rfc2136ZoneTest {
                         ZoneException.class,
                         () -> zone(Optional.of(directory.resolve("missing"))).records(List.of("key.example.org"))))
                 .hasMessageContaining("missing: no such file");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"www.spf.example.org", "*.spf.example.org", "www.parked.example.org"})
+    void aWildcardOfAnotherTypeIsNotInTheWay(String name) throws Exception {
+        ZoneRecord own = record(name, "203.0.113.5", 300, OwnerTag.of("node1"));
+
+        create(zone(), own);
+
+        assertThat(zone().records(List.of(name))).contains(own);
+    }
+
+    @Test
+    void anAliasStopsItsOwnNameAlone() throws Exception {
+        List<String> names = List.of("alias.example.org", "free.example.org");
+        Map<RecordKey, DesiredRecord> wishes = names.stream()
+                .collect(Collectors.toMap(
+                        name -> new RecordKey(name, RecordType.A),
+                        name -> new DesiredRecord.Present(InetAddress.ofLiteral("203.0.113.5"))));
+
+        List<DnsStatus.OfSet> sets =
+                ZoneUpdate.look(zone(), names, new DesiredRecords("node1", wishes, 60, false, false, Set.of()));
+
+        assertThat(sets).extracting(set -> set.plan().standing().word()).containsExactly("refused", "changing");
+        assertThat(sets.getFirst().plan().reason()).contains("CNAME");
     }
 }
