@@ -20,6 +20,7 @@ final class Clone {
     /** How far back commits are fetched: enough to tell a branch that went on from one that was rewritten. */
     static final int DEPTH = 50;
 
+    private static final int SHA1_DIGITS = 40;
     private static final String HEAD = "refs/outrider/head";
 
     // git may warn on the same output.
@@ -29,7 +30,11 @@ final class Clone {
     private final Git.Call call;
     private final Path directory;
 
-    Clone(Git git, Git.Call call, Path home) {
+    private final String hash;
+
+    /** For a repository that has that commit: its length tells the hash, whose default changes with git 3.0. */
+    Clone(Git git, Git.Call call, Path home, String commit) {
+        this.hash = commit.length() == SHA1_DIGITS ? "sha1" : "sha256";
         this.git = git;
         this.call = call;
         this.directory = home.resolve("clone.git");
@@ -46,7 +51,17 @@ final class Clone {
     /** Fetches the branch and returns its commit. A branch that was rewritten is fetched as any other. */
     String fetch(DistributionSettings.Git wanted) throws FetchException {
         if (!exists()) {
-            git.run("git init", call, List.of("init", "--quiet", "--bare", "--template=", "--", directory.toString()));
+            git.run(
+                    "git init",
+                    call,
+                    List.of(
+                            "init",
+                            "--quiet",
+                            "--bare",
+                            "--template=",
+                            "--object-format=" + hash,
+                            "--",
+                            directory.toString()));
         }
         here(
                 "git fetch",

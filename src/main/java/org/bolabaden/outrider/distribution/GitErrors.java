@@ -13,13 +13,29 @@ final class GitErrors {
             Pattern.compile("(?:fatal|error|ERROR|remote|ssh): .*|.*(?:Permission denied|verification failed).*");
     private static final int LONGEST = 300;
 
-    private static final Map<Pattern, String> REMEDIES = Map.of(
-            Pattern.compile("could not read (Username|Password)|Authentication failed|error: 40[13]"),
-            "see that token_file holds a token that may read the repository",
-            Pattern.compile("Permission denied"),
-            "see that key_file is a key that may read the repository, readable by this user alone",
-            Pattern.compile("Host key verification failed|host key"),
-            "put the server's present key into known_hosts_file");
+    private static final List<Map.Entry<Pattern, String>> REMEDIES = List.of(
+            Map.entry(
+                    Pattern.compile("could not read (Username|Password)|Authentication failed|error: 40[13]"),
+                    "see that token_file holds a token that may read the repository"),
+            Map.entry(
+                    Pattern.compile("Permission denied"),
+                    "see that key_file is a key that may read the repository, readable by this user alone"),
+            Map.entry(
+                    Pattern.compile("Host key verification failed|host key"),
+                    "put the server's present key into known_hosts_file"),
+            Map.entry(
+                    Pattern.compile("error: 30[1278]"),
+                    "it was renamed or moved, or wants https or .git at its end: write its present URL as repo"),
+            Map.entry(
+                    Pattern.compile("dubious ownership"),
+                    "on its machine, run: git config --system --add safe.directory PATH"),
+            Map.entry(
+                    Pattern.compile("[Rr]epository.* not found|does not appear to be a git repository"),
+                    "see that repo is right, and that this token or key may see it"),
+            Map.entry(Pattern.compile("error: 429"), "the host limits requests: raise interval"),
+            Map.entry(
+                    Pattern.compile("certificate"),
+                    "renew the server's certificate, or name its authority in the variable GIT_SSL_CAINFO"));
 
     private GitErrors() {}
 
@@ -47,7 +63,7 @@ final class GitErrors {
                 .or(() -> lines.stream().filter(line -> !line.isEmpty()).reduce((first, last) -> last))
                 .orElse("ended with exit code " + ended.exit());
         String cut = PrintableText.line(ProgramOutput.ofAny().shown(said), LONGEST);
-        return REMEDIES.entrySet().stream()
+        return REMEDIES.stream()
                 .filter(remedy -> remedy.getKey().matcher(ended.output()).find())
                 .map(remedy -> cut + "; " + remedy.getValue())
                 .findFirst()

@@ -93,15 +93,16 @@ public final class Pull implements AutoCloseable {
      */
     public Look look(DistributionSettings.Git wanted) throws FetchException {
         requireKept(wanted);
-        Git.Call call = new Git.Call(GitEnvironment.of(wanted, home, environment), wanted.timeout());
-        String head = head(call, wanted);
-        Optional<Checkouts.Present> present = exports.present();
-        if (present.filter(now -> now.is(head, wanted)).isPresent()) {
-            return new Look.Same(head);
-        }
         try {
+            Git.Call call = LocalRepository.trusted(
+                    new Git.Call(GitEnvironment.of(wanted, home, environment), wanted.timeout()), wanted.repo(), home);
+            String head = head(call, wanted);
+            Optional<Checkouts.Present> present = exports.present();
+            if (present.filter(now -> now.is(head, wanted)).isPresent()) {
+                return new Look.Same(head);
+            }
             DurableDirectory.makePrivate(home);
-            return fetch(new Clone(git, call, home), wanted, present);
+            return fetch(new Clone(git, call, home, head), wanted, present);
         } catch (IOException disk) {
             throw FetchException.failed(
                     home + ": cannot be written (" + disk.getClass().getSimpleName() + ": " + disk.getMessage()

@@ -19,11 +19,23 @@ public final class GitRepository {
 
     /** Makes both, on branch main, without a commit. */
     public GitRepository(Path root) {
+        this(root, "sha1");
+    }
+
+    public GitRepository(Path root, String hash) {
         this.root = root;
         this.bare = root.resolve("registry.git");
         this.tree = root.resolve("tree");
-        run(root, "git", "init", "--quiet", "--bare", "--initial-branch=main", bare.toString());
-        run(root, "git", "init", "--quiet", "--initial-branch=main", tree.toString());
+        run(
+                root,
+                "git",
+                "init",
+                "--quiet",
+                "--bare",
+                "--initial-branch=main",
+                "--object-format=" + hash,
+                bare.toString());
+        run(root, "git", "init", "--quiet", "--initial-branch=main", "--object-format=" + hash, tree.toString());
         run(bare, "git", "config", "receive.denyDeleteCurrent", "ignore");
         git("remote", "add", "origin", bare.toString());
     }

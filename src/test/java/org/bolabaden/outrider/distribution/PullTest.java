@@ -2,20 +2,27 @@ package org.bolabaden.outrider.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.files.DirectoryListing;
+import org.bolabaden.outrider.notify.send.ReceivingServer;
 import org.bolabaden.outrider.registry.DistributionSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Pulling from real repositories with the real git. */
 @Tag("slow")
@@ -260,5 +267,44 @@ class PullTest {
                         key.toString(),
                         "UserKnownHostsFile=\"" + home.resolve("known_hosts") + "\"",
                         "git@example.org");
+    }
+
+    @Test
+    void aRepositoryMayChangeItsHashBothWays() throws Exception {
+        fetch();
+        GitRepository newer = new GitRepository(Files.createDirectory(root.resolve("newer")), "sha256");
+        String commit = newer.write("services.yaml", "two").push();
+
+        assertThat(pull.look(from(newer.url(), Optional.empty(), Optional.empty()))
+                        .commit())
+                .isEqualTo(commit)
+                .hasSize(64);
+        assertThat(current().resolve("services.yaml")).hasContent("two");
+        assertThat(fetch().commit()).hasSize(40);
+    }
+
+    @Test
+    void aRepositoryOfAnotherUserIsRead() throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root gives files away");
+        for (Path file : DirectoryListing.tree(root)) {
+            Files.setAttribute(file, "unix:uid", 4711);
+        }
+
+        for (String repo : List.of(repository.url(), root + "/registry", repository.tree() + "/")) {
+            pull.look(from(repo, Optional.empty(), Optional.empty()));
+            assertThat(current().resolve("services.yaml")).hasContent("one");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"301, it was renamed or moved", "404, see that repo", "429, raise interval"})
+    void whatAHostAnswersComesWithItsRemedy(int status, String remedy) {
+        try (ReceivingServer host = new ReceivingServer()) {
+            host.answers(status, Map.of("Location", host.url("/new.git/info/refs")), "");
+            wanted = from(host.url("/old.git"), Optional.empty(), Optional.empty());
+
+            assertRefused(remedy);
+            assertThat(host.posted()).allMatch(asked -> asked.path().startsWith("/old.git"));
+        }
     }
 }
