@@ -56,10 +56,7 @@ export function trouble(service) {
   return Math.max(CONDITIONS[service.condition].trouble, ...service.backends.map((cell) => condition(cell).trouble));
 }
 
-const FAULTS = {
-  refused: "connection refused", connect_timeout: "no connection in time", response_timeout: "no answer in time",
-  body_mismatch: "unexpected body", reset: "connection reset", unreachable: "host unreachable",
-};
+const FAULTS = { connect_timeout: "no connection", response_timeout: "no answer", body_mismatch: "unexpected body" };
 
 /** Why a check failed, in words; a reason that has none here as it is. */
 export const fault = (reason) => FAULTS[reason] ?? reason.replace(/^status:/, "answered ");

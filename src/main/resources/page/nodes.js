@@ -15,7 +15,8 @@ export function render(known, open) {
   const { nodes, node_conditions: conditions } = known.page;
   const well = (node) => conditions[node] === "well";
   const listed = nodes.length > LISTED ? nodes.toSorted((a, b) => well(a) - well(b)).slice(0, LISTED) : nodes;
-  patch(list, listed, (node) => node, (node) => el("li", { title: node }, button(node, open)), (item, node) => update(item.firstChild, known, node));
+  patch(list, listed, (node) => node, (node) => el("li", { title: node }, button(node, open)), (item, node) =>
+    update(item.firstChild, known, node, node === nodes[0] ? " (this node)" : ""));
 }
 
 /** The button that stands for a node. */
@@ -23,9 +24,9 @@ export const button = (node, open) =>
   el("button", { type: "button", "aria-haspopup": "dialog", onclick: () => open({ node }) }, el("strong", {}), " ", el("span", {}));
 
 /** Has that button say how its node stands. */
-export function update(made, known, node) {
+export function update(made, known, node, remark = "") {
   const { sign, kind } = CONDITIONS[known.page.node_conditions[node]];
-  text(made.firstChild, `${sign} ${short(node)}${node === known.page.nodes[0] ? " (this node)" : ""}`);
+  text(made.firstChild, `${sign} ${short(node)}${remark}`);
   text(made.lastChild, state(known, node));
   attribute(made, "data-kind", kind);
 }

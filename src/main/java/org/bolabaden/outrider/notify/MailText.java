@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * A message as mail.
  *
  * @param subject one line
- * @param body plain text
+ * @param body plain text, whose lines get their carriage returns when it is encoded
  */
 public record MailText(String subject, String body) {
     private static final int LONGEST_SUBJECT = 200;
@@ -19,6 +19,6 @@ public record MailText(String subject, String body) {
                 .toList();
         return new MailText(
                 "[outrider] " + MessageText.shortened(MessageText.title(message), LONGEST_SUBJECT),
-                MessageText.fitting(lines, LONGEST_BODY).replace("\n", "\r\n") + "\r\n");
+                MessageText.fitting(lines, LONGEST_BODY) + "\n");
     }
 }

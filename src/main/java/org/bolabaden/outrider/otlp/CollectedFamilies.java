@@ -9,7 +9,10 @@ import io.opentelemetry.sdk.metrics.data.GaugeData;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.metrics.data.SumData;
+import io.opentelemetry.sdk.metrics.data.SummaryData;
+import io.opentelemetry.sdk.metrics.data.SummaryPointData;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,20 +85,45 @@ final class CollectedFamilies implements MetricsWriter {
     }
 
     private void finish() {
-        points.forEach((series, of) -> done.add(
-                switch (type) {
-                    // A sum and a count each only grow.
-                    case COUNTER, SUMMARY ->
-                        Metric.of(
-                                frame,
-                                series,
-                                help,
-                                MetricDataType.DOUBLE_SUM,
-                                SumData.createDoubleSumData(true, AggregationTemporality.CUMULATIVE, of));
-                    case GAUGE ->
-                        Metric.of(
-                                frame, series, help, MetricDataType.DOUBLE_GAUGE, GaugeData.createDoubleGaugeData(of));
-                }));
+        if (!points.isEmpty()) {
+            done.add(
+                    switch (type) {
+                        case COUNTER ->
+                            Metric.of(
+                                    frame,
+                                    name,
+                                    help,
+                                    MetricDataType.DOUBLE_SUM,
+                                    SumData.createDoubleSumData(true, AggregationTemporality.CUMULATIVE, endingIn("")));
+                        case GAUGE ->
+                            Metric.of(
+                                    frame,
+                                    name,
+                                    help,
+                                    MetricDataType.DOUBLE_GAUGE,
+                                    GaugeData.createDoubleGaugeData(endingIn("")));
+                        case SUMMARY -> Metric.of(frame, name, help, MetricDataType.SUMMARY, summary());
+                    });
+        }
         points.clear();
+    }
+
+    private List<DoublePointData> endingIn(String end) {
+        return points.getOrDefault(name + end, List.of());
+    }
+
+    /** As counters of their own, sum and count would get {@code _total} on their way to Prometheus. */
+    private SummaryData summary() {
+        Map<Attributes, Double> sums = new HashMap<>();
+        endingIn("_sum").forEach(sum -> sums.put(sum.getAttributes(), sum.getValue()));
+        return SummaryData.create(endingIn("_count").stream()
+                .map(count -> SummaryPointData.create(
+                        frame.began(),
+                        frame.now(),
+                        count.getAttributes(),
+                        (long) count.getValue(),
+                        sums.getOrDefault(count.getAttributes(), 0.0),
+                        List.of()))
+                .toList());
     }
 }

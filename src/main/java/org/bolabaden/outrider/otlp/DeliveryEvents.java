@@ -29,7 +29,10 @@ final class DeliveryEvents {
                 trouble.ends(() -> Event.info("otlp_recovered").reason(signal + " are delivered again"));
             } else {
                 trouble.begins(
-                        () -> Event.warn("otlp_failed").reason(signal + " cannot be delivered: " + why(delivery)));
+                        () -> Event.warn("otlp_failed")
+                                .reason(
+                                        signal + " cannot be delivered: " + why(delivery)
+                                                + "; see that otlp.endpoint and headers_file are right, and that it takes all of otlp.signals"));
             }
         });
     }

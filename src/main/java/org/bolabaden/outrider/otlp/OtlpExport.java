@@ -97,7 +97,10 @@ public final class OtlpExport implements AutoCloseable {
     /** Whom all of it goes to. */
     private record Receiver(URI endpoint, Supplier<Map<String, String>> headers) {
         String path(String signal) {
-            return endpoint.resolve("/v1/" + signal).toString();
+            // Some write down the URL of one signal.
+            String base = endpoint.getRawPath().replaceFirst("(/v1/(metrics|traces|logs))?/*$", "");
+            return endpoint.getScheme() + "://" + endpoint.getRawAuthority() + base + "/v1/" + signal
+                    + (endpoint.getRawQuery() == null ? "" : "?" + endpoint.getRawQuery());
         }
     }
 

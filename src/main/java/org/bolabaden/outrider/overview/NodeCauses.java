@@ -96,9 +96,8 @@ final class NodeCauses {
 
     private Cause failure(OfNode node, List<OfBackend> own) {
         String name = words.node(node.name());
-        boolean host = node.contact() == Contact.NONE
-                ? own.stream().allMatch(OfBackend::silent)
-                : node.contact() != Contact.ANSWERS;
+        boolean silent = node.contact() != Contact.ANSWERS && own.stream().allMatch(OfBackend::silent);
+        boolean host = silent || node.contact() == Contact.SILENT || node.contact() == Contact.DOUBTFUL;
         List<String> services = judged.withDependents(down.getOrDefault(node.name(), Set.of()));
         return new Cause(
                 "node",
@@ -106,9 +105,8 @@ final class NodeCauses {
                 services.isEmpty() ? Condition.TROUBLE : Condition.DOWN,
                 host ? name + " is down" : "all backends on " + name + " are down",
                 OverviewWords.count(own.size(), "backend") + ", " + words.affected(services),
-                (host ? "nothing answers there; " : "the host answers; ")
-                        + own.getFirst().name() + ": " + own.getFirst().why(),
-                host
+                own.getFirst().name() + ": " + own.getFirst().why(),
+                silent
                         ? "Look at that host's power and network. If it is away on purpose: 'outrider drain " + name
                                 + "'."
                         : "Look at Docker on " + name + ": 'docker ps -a'.",

@@ -19,6 +19,7 @@ import io.vertx.core.parsetools.RecordParser;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.http.HttpCaller;
 import org.bolabaden.outrider.names.HostResolver;
@@ -38,6 +39,13 @@ final class Etcd {
     private static final int LARGEST_ANSWER = 4 * LARGEST_LINE;
     private static final int LONGEST_REASON = 300;
     private static final int LONGEST_PASSWORD = 4_096;
+    private static final Map<String, String> REMEDIES = Map.of(
+            "CommonName", "use a certificate without a common name, and log in by user and password_file",
+            "user name is empty", "set user and password_file in peers.etcd",
+            "authentication failed", "correct user and password_file in peers.etcd",
+            "permission denied", "give the user readwrite on the prefix",
+            "page not found", "start etcd with enable-grpc-gateway: true",
+            "database space exceeded", "compact and defragment etcd, then: etcdctl alarm disarm");
     private static final int OK = 200;
     // etcd's code for a token that it does not know any more (gRPC UNAUTHENTICATED).
     private static final int UNAUTHENTICATED = 401;
@@ -194,11 +202,21 @@ final class Etcd {
     }
 
     private static String reason(Buffer body) {
-        return read(body)
-                .map(said -> said.path("error").asText(said.path("message").asText()))
-                .filter(text -> !text.isEmpty())
-                .map(text -> ": " + PrintableText.line(text, LONGEST_REASON))
-                .orElse("");
+        // What stands before the gateway answers in plain text.
+        String said = read(body)
+                .filter(JsonNode::isObject)
+                .map(json -> json.findPath("message").asText(json.path("error").asText()))
+                .orElseGet(() -> body.toString(StandardCharsets.UTF_8))
+                .strip();
+        return said.isEmpty()
+                ? ""
+                : ": " + PrintableText.line(said, LONGEST_REASON)
+                        + REMEDIES.entrySet().stream()
+                                .filter(known -> said.contains(known.getKey()))
+                                .map(known -> "; " + known.getValue())
+                                .sorted()
+                                .findFirst()
+                                .orElse("");
     }
 
     private HttpClient client() {

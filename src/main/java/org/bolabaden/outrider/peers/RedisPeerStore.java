@@ -21,6 +21,7 @@ import org.bolabaden.outrider.redis.RedisProtocolException;
 import org.bolabaden.outrider.redis.Reply;
 import org.bolabaden.outrider.registry.CheckTls;
 import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.PeerStore;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,8 @@ public final class RedisPeerStore extends PeerStoreClient {
     private @Nullable String published;
     private @Nullable Lines lines;
     private int attempts;
+    // In a cluster: the member that has our keys, until it fails.
+    private Optional<Endpoint> member = Optional.empty();
     private @Nullable Long looked;
 
     /** The two connections, and when they were made. */
@@ -122,23 +125,38 @@ public final class RedisPeerStore extends PeerStoreClient {
             return Future.failedFuture("no primary is offered for "
                     + how.service().map(Object::toString).orElse("any service") + " (peers.redis)");
         }
-        if (lines != null && !lines.to().equals(to.get())) {
-            hangUp();
-        }
-        Future<Lines> open = lines == null ? connect(to.get()) : Future.succeededFuture(lines);
-        return open.compose(this::say)
-                .compose(this::look)
-                .recover(failure -> Future.failedFuture("Redis at " + to.get() + ": " + failure.getMessage()));
+        Endpoint first = to.get();
+        return round(first)
+                .recover(failure -> {
+                    member = RedisStoreFailures.movedTo(failure, how.prefix(), member.orElse(first));
+                    return member.isPresent() ? round(first) : Future.failedFuture(failure);
+                })
+                .recover(failure ->
+                        Future.failedFuture("Redis at " + first + ": " + RedisStoreFailures.told(failure, how)));
     }
 
-    private Future<Lines> connect(Endpoint to) {
+    private Future<Void> round(Endpoint configured) {
+        Endpoint to = member.orElse(configured);
+        if (lines != null && !lines.to().equals(to)) {
+            hangUp();
+        }
+        // Members that are named by their addresses show the certificate of the cluster's name.
+        Future<Lines> open = lines == null
+                ? connect(to, HostName.isAddress(to.host()) ? configured.host() : to.host())
+                : Future.succeededFuture(lines);
+        return open.compose(this::say).compose(this::look);
+    }
+
+    private Future<Lines> connect(Endpoint to, String serverName) {
         int attempt = attempts;
         ConnectionTarget there = new ConnectionTarget(
                 to,
                 how.login(),
-                how.caFile().isEmpty()
-                        ? CheckTls.OFF
-                        : new CheckTls(true, how.caFile(), Optional.empty(), Optional.empty()),
+                new CheckTls(
+                        how.tls(),
+                        how.caFile(),
+                        Optional.of(serverName).filter(name -> !HostName.isAddress(name)),
+                        how.credentials()),
                 LoginUse.ALWAYS);
         return connector
                 .dial(there, 0, DEADLINE)

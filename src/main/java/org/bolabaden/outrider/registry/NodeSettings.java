@@ -301,7 +301,7 @@ public record NodeSettings(
     /**
      * A collector that speaks OTLP over HTTP.
      *
-     * @param endpoint its base URL, without a path; empty: nothing is sent
+     * @param endpoint its base URL; empty: nothing is sent
      * @param signals what is sent
      * @param interval from one look at the metrics to the next; 1 s to 1 h
      * @param headersFile a file with one {@code Name: value} a line that it wants to see; empty: none

@@ -16,6 +16,9 @@ public sealed interface PeerStore {
     /** Who we are there; empty: it asks nobody. */
     Optional<Login> login();
 
+    /** The client certificate that is shown; empty: none. */
+    Optional<CheckTls.Credentials> credentials();
+
     /**
      * A Redis.
      *
@@ -28,6 +31,8 @@ public sealed interface PeerStore {
             Optional<Endpoint> address,
             Optional<Login> login,
             Optional<Path> caFile,
+            Optional<CheckTls.Credentials> credentials,
+            boolean tls,
             String prefix)
             implements PeerStore {}
 

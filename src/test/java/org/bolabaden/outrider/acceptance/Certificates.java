@@ -119,10 +119,13 @@ class Certificates {
         await().atMost(TestCluster.PATIENCE).until(() -> !everybody("200 "));
         await().atMost(TestCluster.PATIENCE)
                 .until(() -> stage.nodes().stream()
-                        .allMatch(one -> one.sidecar().events().stream()
-                                .anyMatch(event -> event.path("event").asText().equals("backend_down")
-                                        && event.path("service").asText().equals(VAULT)
-                                        && event.path("reason").asText().contains("tls:"))));
+                        // It may have gone down before, for being away.
+                        .map(one -> one.sidecar()
+                                .get("/api/v1/services/" + VAULT)
+                                .json()
+                                .at("/backends/0"))
+                        .allMatch(backend -> backend.path("status").asText().equals("down")
+                                && backend.at("/last_check/reason").asText().startsWith("tls:")));
         assertThat(stage.nodes()).noneMatch(one -> stage.get(one, "http", VAULT).startsWith("200 "));
     }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.NodesInNamespaces;
 import org.bolabaden.outrider.distribution.GitRepository;
@@ -109,7 +110,14 @@ final class TestCluster implements Cluster, AutoCloseable {
             node.program("haproxy").start();
             // One after the other: this ACME client removes what another one has just put under the same name.
             node.program("traefik").start();
-            await().atMost(PATIENCE).until(node::hasCertificate);
+            try {
+                await().atMost(PATIENCE.dividedBy(2)).until(node::hasCertificate);
+            } catch (ConditionTimeoutException refused) {
+                // Traefik does not order again by itself when a challenge has failed.
+                node.program("traefik").kill();
+                node.program("traefik").start();
+                await().atMost(PATIENCE).until(node::hasCertificate);
+            }
         });
     }
 

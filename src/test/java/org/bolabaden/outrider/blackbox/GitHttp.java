@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 final class GitHttp implements AutoCloseable {
     private final HttpServer server;
     private final Path root;
-    private final String password;
+    private volatile String password;
     private final List<String> refused = new CopyOnWriteArrayList<>();
 
     GitHttp(Path root, String password) throws IOException {
@@ -34,6 +34,11 @@ final class GitHttp implements AutoCloseable {
 
     String url(String repository) {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/" + repository;
+    }
+
+    /** The token has expired, and this is the next one. */
+    void wants(String other) {
+        password = other;
     }
 
     /** The credentials that were turned down. */

@@ -33,9 +33,9 @@ final class OtlpReceiver implements AutoCloseable {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        server.createContext("/v1/traces", exchange -> answer(exchange, this::traces));
-        server.createContext("/v1/logs", exchange -> answer(exchange, this::logs));
-        server.createContext("/v1/metrics", exchange -> answer(exchange, this::metrics));
+        server.createContext("/otlp/v1/traces", exchange -> answer(exchange, this::traces));
+        server.createContext("/otlp/v1/logs", exchange -> answer(exchange, this::logs));
+        server.createContext("/otlp/v1/metrics", exchange -> answer(exchange, this::metrics));
         server.start();
     }
 
@@ -45,7 +45,7 @@ final class OtlpReceiver implements AutoCloseable {
     }
 
     String url() {
-        return "http://127.0.0.1:" + server.getAddress().getPort();
+        return "http://127.0.0.1:" + server.getAddress().getPort() + "/otlp";
     }
 
     /** Whether to answer everything with 400, which nobody repeats. */

@@ -10,6 +10,9 @@ import java.util.List;
 
 /** A certificate authority as an operator has one: openssl, and files. */
 public final class Pki {
+    /** What is issued to this one has no common name. */
+    public static final String NAMELESS = "nameless";
+
     private static final String LOOPBACK = "IP:127.0.0.1,DNS:localhost";
     private static final String SETTINGS = """
         [ca]
@@ -23,7 +26,8 @@ public final class Pki {
         copy_extensions = copy
         unique_subject = no
         [anything]
-        commonName = supplied
+        commonName = optional
+            organizationName = optional
         """;
 
     private final Path directory;
@@ -90,7 +94,7 @@ public final class Pki {
                 "-out",
                 name + ".csr",
                 "-subj",
-                "/CN=" + name,
+                (name.equals(NAMELESS) ? "/O=" : "/CN=") + name,
                 "-addext",
                 "subjectAltName=" + names,
                 "-addext",

@@ -90,4 +90,17 @@ class FamiliesTest {
                     .satisfies(point -> assertThat(point.getValue()).isEqualTo(5));
         });
     }
+
+    @Test
+    void aSumAndACountAreOneSummaryOrTheyWouldBeRenamedAsCounters() {
+        CollectedFamilies families = new CollectedFamilies(FRAME);
+        families.family("outrider_traefik_response_seconds", MetricType.SUMMARY, "Took.");
+        families.sample("_sum").label("service", "web").is(1.5);
+        families.sample("_count").label("service", "web").is(3);
+
+        assertThat(families.all()).extracting(MetricData::getName).containsExactly("outrider_traefik_response_seconds");
+        assertThat(families.all().getFirst().getSummaryData().getPoints())
+                .extracting(point -> point.getSum() + " " + point.getCount())
+                .containsExactly("1.5 3");
+    }
 }

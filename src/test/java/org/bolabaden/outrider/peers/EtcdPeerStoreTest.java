@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.probe.TestingCertificates;
 import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.registry.CheckTls;
@@ -152,13 +153,17 @@ class EtcdPeerStoreTest {
         assertThat(ears.faults().getFirst()).startsWith("etcd at " + dead);
     }
 
-    @Test
-    void whereEtcdAsksForAPasswordItIsGivenAndAWrongOneIsToldWithoutIt() throws IOException {
+    private void requirePassword() {
         await().atMost(SOON)
                 .until(() -> call("/v3/auth/user/add", "{\"name\":\"root\",\"password\":\"s3cret\"}")
                         .contains("header"));
         call("/v3/auth/user/grant", "{\"user\":\"root\",\"role\":\"root\"}");
         assertThat(call("/v3/auth/enable", "{}")).contains("header");
+    }
+
+    @Test
+    void whereEtcdAsksForAPasswordItIsGivenAndAWrongOneIsToldWithoutIt() throws IOException {
+        requirePassword();
         Path right = Files.writeString(directory.resolve("right"), "s3cret\n");
         Path wrong = Files.writeString(directory.resolve("wrong"), "wr0ng\n");
         Ears in = new Ears();
@@ -221,6 +226,42 @@ class EtcdPeerStoreTest {
 
         await().atMost(SOON).until(() -> bare.faults().size() > 1);
         assertThat(bare.reaches()).isFalse();
+    }
+
+    @Test
+    void withAuthenticationACommonNameIsToldWithARemedyThatWorks() throws Exception {
+        requirePassword();
+        etcd.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
+        Pki pki = new Pki(directory.resolve("pki"));
+        Pki.Issued named = pki.issue("root");
+        Pki.Issued nameless = pki.issue(Pki.NAMELESS);
+        start(
+                "https",
+                "--client-cert-auth",
+                "--trusted-ca-file=" + pki.authority(),
+                "--cert-file=" + named.certificate(),
+                "--key-file=" + named.key());
+        Ears ears = new Ears();
+        Path certificate = Files.copy(named.certificate(), directory.resolve("own.pem"));
+        Path key = Files.copy(named.key(), directory.resolve("own.key"));
+        carrier(
+                new PeerStore.Etcd(
+                        List.of(url),
+                        Optional.of(new Login(
+                                Optional.of("root"), Files.writeString(directory.resolve("right"), "s3cret"))),
+                        Optional.of(pki.authority()),
+                        Optional.of(new CheckTls.Credentials(certificate, key)),
+                        "/outrider/"),
+                "node1",
+                ears);
+
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(ears.faults())
+                        .anyMatch(why -> why.contains("CommonName") && why.contains("without a common name")));
+
+        Pki.exchange(nameless.certificate(), certificate);
+        Pki.exchange(nameless.key(), key);
+        await().atMost(SOON).until(ears::reaches);
     }
 
     private PeerStore.Etcd settings(Path authority, Optional<CheckTls.Credentials> credentials) {

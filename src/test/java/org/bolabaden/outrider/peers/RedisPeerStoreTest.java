@@ -10,12 +10,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.Login;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.PeerStore;
+import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.sentinel.RedisProcess;
 import org.bolabaden.outrider.sentinel.RedisSecurity;
 import org.junit.jupiter.api.AfterEach;
@@ -58,6 +61,8 @@ class RedisPeerStoreTest {
                 Optional.empty(),
                 Optional.of(new Login(Optional.of("outrider"), file)),
                 ca,
+                Optional.empty(),
+                ca.isPresent(),
                 "outrider:");
     }
 
@@ -201,5 +206,57 @@ class RedisPeerStoreTest {
         await().atMost(SOON).until(() -> ears.faults().size() > 1);
 
         assertThat(ears.faults().getFirst()).contains("not now");
+    }
+
+    private PeerStore.Redis written(String keys) throws Exception {
+        Files.writeString(directory.resolve("watcher.yaml"), "peers: {via: redis, redis: {" + keys + "}}\n");
+        return (PeerStore.Redis) new ConfigurationDirectory(directory, Map.of())
+                .settings()
+                .peers()
+                .store()
+                .orElseThrow();
+    }
+
+    @Test
+    void inAClusterTheKeysOfATagAreFoundFromAnyMemberAndAMissingTagIsTold() throws Exception {
+        List<Integer> buses = List.of(FreePorts.next(), FreePorts.next());
+        List<RedisProcess> members = buses.stream()
+                .map(bus -> RedisProcess.start(
+                        directory,
+                        RedisSecurity.none(),
+                        Optional.empty(),
+                        List.of("cluster-enabled yes", "cluster-port " + bus)))
+                .toList();
+        open.addAll(members);
+        members.get(0).ask("CLUSTER", "ADDSLOTSRANGE", "0", "8000");
+        members.get(1).ask("CLUSTER", "ADDSLOTSRANGE", "8001", "16383");
+        members.get(0).ask("CLUSTER", "MEET", "127.0.0.1", "" + members.get(1).port(), "" + buses.get(1));
+        await().atMost(SOON)
+                .until(() -> members.stream()
+                        .allMatch(one -> one.ask("CLUSTER", "INFO").toString().contains("cluster_state:ok")));
+        Ears first = new Ears();
+        Ears second = new Ears();
+        Ears untagged = new Ears();
+
+        RedisPeerStore one = carrier(
+                written("prefix: \"{outrider}:\""),
+                "node1",
+                Optional.of(members.get(0).port()),
+                first);
+        RedisPeerStore two = carrier(
+                written("prefix: \"{outrider}:\""),
+                "node2",
+                Optional.of(members.get(1).port()),
+                second);
+        carrier(written(""), "node3", Optional.of(members.get(0).port()), untagged);
+
+        await().atMost(SOON).until(() -> {
+            one.publish(Ears.view("node1", "a"));
+            two.publish(Ears.view("node2", "b"));
+            return second.registry("node1").equals("a")
+                    && first.registry("node2").equals("b");
+        });
+        assertThat(first.faults() + " " + second.faults()).doesNotContain("MOVED");
+        await().atMost(SOON).until(() -> untagged.faults().toString().contains("{outrider}:"));
     }
 }

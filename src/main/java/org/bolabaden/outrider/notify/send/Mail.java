@@ -67,6 +67,9 @@ final class Mail {
         MailConfig config = new MailConfig()
                 .setPort(how.server().port())
                 .setOwnHostname(node)
+
+                // Else the password goes out as a token of XOAUTH2 first, which spoils the login after it.
+                .setAuthMethods("PLAIN LOGIN CRAM-MD5 CRAM-SHA1 CRAM-SHA256 DIGEST-MD5 NTLM")
                 .setKeepAlive(false)
                 .setMaxPoolSize(1)
                 .setLogin(how.login().isPresent() ? LoginOption.REQUIRED : LoginOption.DISABLED);

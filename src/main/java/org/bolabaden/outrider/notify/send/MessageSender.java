@@ -55,8 +55,22 @@ public final class MessageSender {
         return switch (attempt(message, receiver, secrets, within)) {
             case Outcome.Delivered taken -> new Outcome.Delivered(told(taken.words(), secrets));
             case Outcome.Failed failed ->
-                new Outcome.Failed(told(failed.words(), secrets), failed.retryAfter(), failed.limited());
+                new Outcome.Failed(
+                        told(failed.words(), secrets) + remedy(failed.words()), failed.retryAfter(), failed.limited());
         };
+    }
+
+    private static String remedy(String words) {
+        if (words.startsWith("HTTP 401") || words.startsWith("HTTP 403")) {
+            return "; renew its token, or the URL that has one";
+        }
+        if (words.startsWith("HTTP 404") || words.startsWith("HTTP 410")) {
+            return "; it may have been deleted: correct its URL";
+        }
+        if (words.startsWith("AUTH ")) {
+            return "; correct user and password_file";
+        }
+        return words.contains("SSL") ? "; see that its certificate is valid, and of an authority in ca" : "";
     }
 
     /** In this order: of a secret that is cut off, a part would be left. */

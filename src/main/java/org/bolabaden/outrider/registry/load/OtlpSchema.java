@@ -15,7 +15,9 @@ import org.bolabaden.outrider.registry.yaml.Schema;
 /** Describes {@code otlp:}. */
 final class OtlpSchema {
     private static final Key<URI> ENDPOINT = Key.required(
-            "endpoint", BackendSchema.urlOf("a collector"), "The collector's URL, such as http://127.0.0.1:4318.");
+            "endpoint",
+            PathUrls.of("a collector"),
+            "The collector's URL, such as http://127.0.0.1:4318; it may have a path.");
     private static final Key<List<Signal>> SIGNALS = Key.optional(
             "signals",
             new ListSchema<>(Scalars.word("a signal", Signal.class), 1, "a list of signals"),

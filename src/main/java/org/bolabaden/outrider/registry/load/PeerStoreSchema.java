@@ -16,8 +16,14 @@ import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 
 /** Describes {@code peers.redis} and {@code peers.etcd}. */
 public final class PeerStoreSchema {
-    public static final PeerStore.Redis REDIS_DEFAULT =
-            new PeerStore.Redis(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), "outrider:");
+    public static final PeerStore.Redis REDIS_DEFAULT = new PeerStore.Redis(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            "outrider:");
     static final PeerStore.Etcd ETCD_DEFAULT = new PeerStore.Etcd(
             List.of(URI.create("http://127.0.0.1:2379")),
             Optional.empty(),
@@ -26,7 +32,9 @@ public final class PeerStoreSchema {
             "/outrider/");
 
     private static final ScalarSchema<String> PREFIX_FORM = Scalars.matching(
-            "the beginning of the keys", "1 to 64 of letters, digits and any of / : . _ -", "[A-Za-z0-9/:._-]{1,64}");
+            "the beginning of the keys",
+            "1 to 64 of letters, digits and any of / : . _ - { }",
+            "[A-Za-z0-9/:._{}-]{1,64}");
 
     private static final Key<ServiceName> SERVICE = Key.optional(
             "service",
@@ -51,6 +59,8 @@ public final class PeerStoreSchema {
     private static final Key<Path> CERTIFICATE = FilePaths.key("certificate", "PEM file with the client certificate.");
     private static final Key<Path> KEY =
             FilePaths.key("key", "PEM file with its private key. Default: the certificate's file.");
+    private static final Key<Boolean> TLS =
+            Scalars.flag("tls", false, "Speak TLS also without ca_file or certificate.");
     private static final Key<String> REDIS_PREFIX = Key.optional(
             "prefix", PREFIX_FORM, REDIS_DEFAULT.prefix(), "What the names of all keys and of the channel begin with.");
     private static final Key<String> ETCD_PREFIX =
@@ -60,7 +70,7 @@ public final class PeerStoreSchema {
             "redis",
             MappingSchema.of(
                     "a mapping such as {service: redis-main}",
-                    List.of(SERVICE, ADDRESS, USER, PASSWORD, CA, REDIS_PREFIX),
+                    List.of(SERVICE, ADDRESS, USER, PASSWORD, CA, CERTIFICATE, KEY, TLS, REDIS_PREFIX),
                     PeerStoreSchema::redis),
             "The Redis, with via: redis.");
     static final Key<PeerStore.Etcd> ETCD = Key.optional(
@@ -85,7 +95,13 @@ public final class PeerStoreSchema {
             fields.error("'service' and 'address', expected one of them");
         }
         return new PeerStore.Redis(
-                fields.get(SERVICE), fields.get(ADDRESS), login(fields), fields.get(CA), fields.value(REDIS_PREFIX));
+                fields.get(SERVICE),
+                fields.get(ADDRESS),
+                login(fields),
+                fields.get(CA),
+                CheckTlsSchema.credentials(fields, CERTIFICATE, KEY),
+                fields.value(TLS) || fields.has(CA) || fields.has(CERTIFICATE),
+                fields.value(REDIS_PREFIX));
     }
 
     private static Optional<Login> login(Fields fields) {

@@ -40,9 +40,7 @@ public final class SecretPaths {
     private void look(PeerStore store) {
         String path = "peers." + (store instanceof PeerStore.Etcd ? "etcd" : "redis");
         add(path + ".password_file", store.login().map(Login::passwordFile));
-        if (store instanceof PeerStore.Etcd etcd) {
-            add(path + ".key", etcd.credentials().map(CheckTls.Credentials::key));
-        }
+        add(path + ".key", store.credentials().map(CheckTls.Credentials::key));
     }
 
     private void look(DnsSettings.Provider provider) {

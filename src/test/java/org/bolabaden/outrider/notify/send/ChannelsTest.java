@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.notify.Message;
 import org.bolabaden.outrider.notify.MessageLine;
 import org.bolabaden.outrider.observe.Event;
@@ -24,6 +25,7 @@ import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -153,6 +155,51 @@ class ChannelsTest {
 
             assertThat(firing(port)).containsExactly("node1:80");
             assertThat(deliver(written, Message.test("node1", Instant.now()))).isInstanceOf(Outcome.Delivered.class);
+        }
+    }
+
+    @Test
+    void aPasswordOfMailIsNoTokenAndLinesEndOnce() throws Exception {
+        int port = FreePorts.next();
+        Pki pki = new Pki(directory.resolve("pki"));
+        Pki.Issued own = pki.issue("mail");
+        String written =
+                "ca: %s, email: {server: \"127.0.0.1:%d\", user: me, password_file: password, from: a@example.org, to: [b@example.org]}"
+                        .formatted(pki.authority(), port);
+        try (RunningServer mail = new RunningServer(
+                directory,
+                port,
+                "/usr/bin/python3",
+                Path.of("src/test/resources/mail/hosted.py").toAbsolutePath().toString(),
+                "" + port,
+                own.certificate().toString(),
+                own.key().toString())) {
+            Files.writeString(directory.resolve("password"), "s3cret-of-mail");
+            assertThat(deliver(written, message(MessageLine.Kind.BAD, Event.Level.WARN, "backend_down", 2)))
+                    .isInstanceOf(Outcome.Delivered.class);
+            assertThat(mail.log()).contains("@all\\r\\n").doesNotContain("\\r\\r", "was sent a token");
+
+            Files.writeString(directory.resolve("password"), "expired");
+            assertThat(deliver(written).words()).contains("535", "password_file");
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "outrider.ntfy", matches = ".+")
+    void aRealNtfyTakesAMassFailureAsAText() throws Exception {
+        int port = FreePorts.next();
+        try (var _ = new RunningServer(
+                directory, port, System.getProperty("outrider.ntfy"), "serve", "--listen-http", "127.0.0.1:" + port)) {
+            assertThat(deliver("ntfy: {url: \"http://127.0.0.1:" + port + "/ops\"}"))
+                    .isInstanceOf(Outcome.Delivered.class);
+
+            try (InputStream in = URI.create("http://127.0.0.1:" + port + "/ops/json?poll=1")
+                    .toURL()
+                    .openStream()) {
+                assertThat(new ObjectMapper().readTree(in).path("message").asText())
+                        .startsWith("✖ web node0:80")
+                        .endsWith(" more");
+            }
         }
     }
 

@@ -1,0 +1,49 @@
+package org.bolabaden.outrider.peers;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.bolabaden.outrider.redis.RedisRefusedException;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.PeerStore;
+
+/** What a Redis that is used as a store means by a refusal. Pure. */
+final class RedisStoreFailures {
+    private static final Pattern MOVED = Pattern.compile("MOVED [0-9]+ \\[?([^\\s\\]]*)]?:([0-9]{1,5})");
+    private static final Pattern TAGGED = Pattern.compile("[^{]*\\{[^}]+}.*");
+
+    private RedisStoreFailures() {}
+
+    /** The member of a cluster that has all keys of that prefix, if the failure names it. */
+    static Optional<Endpoint> movedTo(Throwable failure, String prefix, Endpoint asked) {
+        Matcher moved = MOVED.matcher(String.valueOf(failure.getMessage()));
+        try {
+            return moved.matches() && TAGGED.matcher(prefix).matches()
+                    ? Optional.of(new Endpoint(
+                            moved.group(1).isEmpty() ? asked.host() : moved.group(1), Integer.parseInt(moved.group(2))))
+                    : Optional.empty();
+        } catch (IllegalArgumentException nowhere) {
+            return Optional.empty();
+        }
+    }
+
+    /** Its words, and what to do. */
+    static String told(Throwable failure, PeerStore.Redis how) {
+        String remedy =
+                switch (failure instanceof RedisRefusedException refused ? refused.code() : "") {
+                    case "MOVED", "CROSSSLOT" ->
+                        "in a cluster all keys need one tag: set prefix: \"{outrider}:\" on all nodes";
+                    case "WRONGPASS", "NOAUTH" -> "correct user and password_file in peers.redis";
+                    case "NOPERM" -> "give the user the keys and the channel of the prefix";
+                    case "OOM" -> "raise its maxmemory";
+                    case "READONLY" -> "name the primary in peers.redis";
+                    // With TLS 1.3 a certificate is refused after the handshake, and all that is seen is that Redis
+                    // hangs up.
+                    default ->
+                        how.tls()
+                                ? "see that it runs, and that ca_file, certificate and key in peers.redis are valid"
+                                : "see that it runs, and whether it wants tls: true";
+                };
+        return failure.getMessage() + "; " + remedy;
+    }
+}
