@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.registry.NodeName;
 import org.jspecify.annotations.Nullable;
@@ -26,12 +27,14 @@ public abstract class PeerStoreClient implements AutoCloseable {
     /** For how many intervals a word holds: in the store, and before that here. */
     static final int LIVES = 3;
 
+    private static final int PATIENT = 5;
     private static final int LONGEST_REASON = 300;
 
     final Duration interval;
     private final Context loop;
     private final Listener listener;
     private boolean running;
+    private int failures;
     private boolean again;
     private boolean closed;
     private @Nullable Long timer;
@@ -108,8 +111,13 @@ public abstract class PeerStoreClient implements AutoCloseable {
         // What it throws fails the round as well: a store that is not asked any more would be trusted for ever.
         Future.succeededFuture()
                 .compose(begin -> round())
-                .timeout(DEADLINE.toMillis(), TimeUnit.MILLISECONDS)
+                .timeout(deadline().toMillis(), TimeUnit.MILLISECONDS)
                 .onComplete(done -> post(() -> ended(done.cause())));
+    }
+
+    /** A store that is given up anyway gets the time that TLS and a login take on a slow link or machine; else it would never be back. */
+    final Duration deadline() {
+        return failures < LIVES ? DEADLINE : DEADLINE.multipliedBy(PATIENT);
     }
 
     private void cancelTimer() {
@@ -121,11 +129,14 @@ public abstract class PeerStoreClient implements AutoCloseable {
 
     private void ended(@Nullable Throwable failure) {
         running = false;
+        failures = failure == null ? 0 : failures + 1;
         if (failure != null) {
             hangUp();
         }
         Optional<String> fault = Optional.ofNullable(failure)
-                .map(why -> PrintableText.line(String.valueOf(why.getMessage()), LONGEST_REASON));
+                .map(why -> why instanceof TimeoutException
+                        ? "the store does not answer in time; see that it runs and can be reached"
+                        : PrintableText.line(String.valueOf(why.getMessage()), LONGEST_REASON));
         inOrder(() -> listener.reached(fault));
         boolean soon = again && failure == null;
         again = false;

@@ -159,9 +159,9 @@ public final class RedisPeerStore extends PeerStoreClient {
                         how.credentials()),
                 LoginUse.ALWAYS);
         return connector
-                .dial(there, 0, DEADLINE)
+                .dial(there, 0, deadline())
                 .compose(ask -> connector
-                        .dial(there, 0, DEADLINE)
+                        .dial(there, 0, deadline())
                         .compose(hear -> subscribe(hear, attempt).onFailure(refused -> hear.close()))
                         .map(hear -> new Lines(to, ask, hear, System.nanoTime()))
                         .onFailure(failed -> ask.close()))
@@ -177,7 +177,7 @@ public final class RedisPeerStore extends PeerStoreClient {
 
     private Future<RedisConnection> subscribe(RedisConnection hear, int attempt) {
         hear.listen(this::message, ended -> post(() -> hungUp(attempt)));
-        return hear.ask(DEADLINE, "SUBSCRIBE", how.prefix() + "changed").map(hear);
+        return hear.ask(deadline(), "SUBSCRIBE", how.prefix() + "changed").map(hear);
     }
 
     private void message(List<String> words) {
