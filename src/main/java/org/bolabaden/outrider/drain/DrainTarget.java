@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.drain;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.observe.Worded;
 import org.bolabaden.outrider.registry.Backend;
@@ -40,6 +41,16 @@ public sealed interface DrainTarget {
             case OfBackend of ->
                 backend.id().endpoint().equals(of.backend.endpoint()) && isOf(of.backend.service(), service);
         };
+    }
+
+    /** All targets that take this backend of that service out. */
+    static Stream<DrainTarget> covering(Service service, Backend backend) {
+        return Stream.concat(
+                Stream.of(new OfNode(backend.node())),
+                Stream.concat(Stream.of(service.name()), service.readsOf().stream())
+                        .flatMap(name -> Stream.of(
+                                new OfService(name),
+                                new OfBackend(new BackendId(name, backend.id().endpoint())))));
     }
 
     /** The backends that it takes out, in the registry's order. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Service;
@@ -17,10 +18,11 @@ import org.bolabaden.outrider.registry.Service;
  * @param all by target
  */
 public record Drains(List<Drain> all) {
-    private static final Comparator<Drain> ORDER = Comparator.<Drain, DrainTarget.Kind>comparing(
-                    drain -> drain.target().kind())
-            .thenComparing(drain -> drain.target().toString())
-            .thenComparing(Drain::by);
+    private static final int FEW = 32;
+    private static final Comparator<DrainTarget> BY_TARGET =
+            Comparator.comparing(DrainTarget::kind).thenComparing(DrainTarget::toString);
+    private static final Comparator<Drain> ORDER =
+            Comparator.comparing(Drain::target, BY_TARGET).thenComparing(Drain::by);
     // One that holds in spite of everything first, then the one that lasts, then the older.
     private static final Comparator<Drain> STRENGTH = Comparator.comparing(Drain::forced)
             .thenComparing(drain -> drain.until().orElse(Instant.MAX))
@@ -93,11 +95,30 @@ public record Drains(List<Drain> all) {
 
     /** The one that takes this backend out; of several, the strongest. Empty: none does. */
     public Optional<Drain> covering(Service service, Backend backend) {
+        // Asked for each backend in each plan: among many it looks for the few targets that can cover it.
         return all.isEmpty()
                 ? Optional.empty()
-                : all.stream()
+                : (all.size() <= FEW
+                                ? all.stream()
+                                : DrainTarget.covering(service, backend)
+                                        .sorted(BY_TARGET)
+                                        .flatMap(this::forTarget))
                         .filter(drain -> drain.target().covers(service, backend))
                         .max(STRENGTH);
+    }
+
+    private Stream<Drain> forTarget(DrainTarget target) {
+        int first = 0;
+        for (int end = all.size(); first < end; ) {
+            int middle = (first + end) >>> 1;
+            if (BY_TARGET.compare(all.get(middle).target(), target) < 0) {
+                first = middle + 1;
+            } else {
+                end = middle;
+            }
+        }
+        return all.subList(first, all.size()).stream()
+                .takeWhile(drain -> drain.target().equals(target));
     }
 
     /** Whether a node is drained, by any of its names. */

@@ -31,13 +31,15 @@ import org.bolabaden.outrider.overview.Overview;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Stage;
 
-/** Looks at the overview every two seconds, and keeps what it saw in {@code state_dir/history}. Nobody who asks waits for a write. */
+/** Looks at the overview every few seconds, and keeps what it saw in {@code state_dir/history}. Nobody who asks waits for a write. */
 public final class HistoryStage implements Stage {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     // What a power cut takes of the uptime at the most; more often would wear an SD card for nothing.
     private static final Duration BETWEEN_WRITES = Duration.ofMinutes(5);
     static final long INCIDENT_BYTES = 2_000_000;
     private static final int MOST_UNWRITTEN = 5_000;
+    private static final int BACKENDS_PER_INTERVAL = 500;
+    private static final int MOST_INTERVALS = 15;
     private static final String OPEN = "open.json";
 
     private final Path directory;
@@ -71,7 +73,8 @@ public final class HistoryStage implements Stage {
             Overview overview,
             ToIntFunction<String> micros,
             Map<String, Map<String, Traffic>> counters,
-            Map<String, Optional<Instant>> unproven) {}
+            Map<String, Optional<Instant>> unproven,
+            int backends) {}
 
     /** Reads what was open; all else when it is needed. */
     public HistoryStage(Path stateDirectory, String node, Supplier<Sample> samples, EventLog log, InstantSource clock) {
@@ -110,11 +113,11 @@ public final class HistoryStage implements Stage {
             // The first checks go first.
             return INTERVAL.dividedBy(2);
         }
-        look();
-        return INTERVAL;
+        // A look costs as there are backends, and shall stay a small part of what their checks cost.
+        return INTERVAL.multipliedBy(Math.clamp(look().backends() / BACKENDS_PER_INTERVAL, 1, MOST_INTERVALS));
     }
 
-    void look() {
+    Sample look() {
         writing.lock();
         try {
             Sample sample = samples.get();
@@ -125,6 +128,7 @@ public final class HistoryStage implements Stage {
                     uptimes.isAnotherDay(now)
                             || Duration.between(uptimeWritten, now).abs().compareTo(BETWEEN_WRITES) >= 0));
             uptimes.count(sample.overview(), sample.micros(), now);
+            return sample;
         } finally {
             writing.unlock();
         }

@@ -41,6 +41,7 @@ public final class Outputs implements AutoCloseable {
     private final OutputFileWriter writing;
     private final OutputCommit committing;
     private final ProxyReload reloading;
+    private final LastRenderings renderings;
     private volatile Runnable lateVerdict = () -> {};
 
     /** What is done about files that somebody else edited. */
@@ -85,6 +86,7 @@ public final class Outputs implements AutoCloseable {
             InstantSource clock,
             Duration limit) {
         this.renderer = renderer;
+        this.renderings = new LastRenderings(renderer);
         this.store = store;
         this.clock = clock;
         this.reports = new OutputEvents(events, metrics);
@@ -117,6 +119,7 @@ public final class Outputs implements AutoCloseable {
         List<WrittenOutput> standing = new ArrayList<>();
         List<OutputAction.Due> due = new ArrayList<>();
         trials.retain(templates);
+        renderings.retain(templates);
         for (Template template : templates) {
             inHand = List.of(template);
             if (trials.pending(template)) {
@@ -178,7 +181,7 @@ public final class Outputs implements AutoCloseable {
             OutputRecord known = store.record(output);
             OutputRecord record = completing.withUsersEdit(template, known, file);
             TemplateModel whole = completing.complete(template, model, mode == Mode.FORCE);
-            RenderedOutput rendered = RenderedOutput.of(renderer, template, whole, record);
+            RenderedOutput rendered = renderings.of(template, whole, record, file);
             OutputAction outlook =
                     OutputAction.of(rendered, record, file, mode == Mode.FORCE, disk -> checking.lost(rendered, disk));
             if (!record.equals(known) && outlook instanceof OutputAction.Settled) {

@@ -23,8 +23,8 @@ public record RenderSchedule(
     /** A first check takes some milliseconds, and at most its timeout when the backend hangs. */
     static final Duration FOR_FIRST_CHECKS = Duration.ofMillis(300);
 
-    /** A proxy that starts meanwhile finds those ready that were, and not those missing whose check takes long. */
-    static final Duration FOR_FIRST_CHECKS_AT_START = Duration.ofSeconds(2);
+    /** The first checks of many backends take a whole interval. Until they are through, the files keep all who served. */
+    static final Duration FOR_FIRST_CHECKS_AT_START = Duration.ofSeconds(30);
 
     /** They may be starting too. */
     static final Duration FOR_NODES_AT_START = Duration.ofSeconds(10);
@@ -73,13 +73,15 @@ public record RenderSchedule(
 
     /** When it is due, in the nanoseconds of the arguments. */
     public long due() {
+        if (first && undecided) {
+            return lastRun + FOR_FIRST_CHECKS_AT_START.toNanos();
+        }
         if (first && awaitsNodes) {
             return lastRun + FOR_NODES_AT_START.toNanos();
         }
         long due = lastRun + COMPARING.toNanos();
         if (configuredAt != NEVER) {
-            Duration patience = first ? FOR_FIRST_CHECKS_AT_START : FOR_FIRST_CHECKS;
-            due = Math.min(due, undecided ? configuredAt + patience.toNanos() : configuredAt);
+            due = Math.min(due, undecided ? configuredAt + FOR_FIRST_CHECKS.toNanos() : configuredAt);
         }
         if (verdictAt != NEVER) {
             due = Math.min(due, Math.max(verdictAt + COLLECTING.toNanos(), lastRun + BETWEEN_REWRITES.toNanos()));

@@ -86,7 +86,8 @@ final class PresentFacts {
                                 .orElse(Map.of()),
                         Facts.TRAEFIK,
                         stages.traefikMetrics().traffic()),
-                unproven);
+                unproven,
+                health.size());
     }
 
     private int micros(ServicePlan service) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -182,5 +183,21 @@ class DrainsTest {
 
         assertThat(new Drains(List.of(service, byB, node2, byA)).all()).containsExactly(byA, byB, node2, service);
         assertThat(new Drains(List.of(byB)).and(new Drains(List.of(byA))).all()).containsExactly(byA, byB);
+    }
+
+    @Test
+    void amongManyTheStrongestThatCoversIsFound() {
+        Drains many = new Drains(IntStream.range(0, 100)
+                .mapToObj(i -> forGood(new DrainTarget.OfBackend(
+                        TestBackends.peer("site", "node" + i, 81).id())))
+                .toList());
+        assertThat(many.covering(SITE, ONE)).isEmpty();
+
+        for (DrainTarget target :
+                List.of(NODE1, new DrainTarget.OfService(SITE.name()), new DrainTarget.OfBackend(ONE.id()))) {
+            Drain forced = drain(target, Optional.empty(), true, "there");
+            assertThat(many.with(forGood(target)).with(forced).covering(SITE, ONE))
+                    .contains(forced);
+        }
     }
 }

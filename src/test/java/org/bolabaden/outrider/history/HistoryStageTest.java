@@ -75,7 +75,8 @@ class HistoryStageTest {
                         Map.of()),
                 any -> 1_500,
                 Map.of("HAProxy", Map.of("www", counted)),
-                Map.of());
+                Map.of(),
+                1);
     }
 
     private void is(Condition so, int seconds) {

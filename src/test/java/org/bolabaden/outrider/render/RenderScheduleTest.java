@@ -68,12 +68,16 @@ class RenderScheduleTest {
     @Test
     void atTheStartTheFilesStayAsTheyAreUntilTheFirstChecksAreThrough() {
         assertThat(millis(new RenderSchedule(START, START, START, true, true).due()))
-                .isEqualTo(2_000);
+                .isEqualTo(30_000);
+        assertThat(millis(new RenderSchedule(START, START, START, true, true)
+                        .wanted(false, false, START + SECOND)
+                        .due()))
+                .isZero();
     }
 
     @Test
     void atTheStartTheFilesStayUntilTheOtherNodesHaveSaidWhatTheyServe() {
-        RenderSchedule pace = new RenderSchedule(START, START, START, true, true);
+        RenderSchedule pace = new RenderSchedule(START, START, START, false, true);
 
         assertThat(millis(pace.awaiting(true).due())).isEqualTo(10_000);
         assertThat(millis(pace.ran(START)

@@ -33,6 +33,10 @@ import org.bolabaden.outrider.registry.yaml.Values;
 
 /** Puts the files of a registry together: what must be unique is, what is inherited is filled in. */
 final class RegistryAssembly {
+    // 8,000 services with three backends each.
+    private static final int LARGEST = 40_000;
+    private static final int SERVICE_SIZE = 2;
+
     private final NodeSettings settings;
     private final Problems problems;
     private final Problems refused;
@@ -43,6 +47,7 @@ final class RegistryAssembly {
     private Values defaults = Values.NONE;
     private List<String> discovered = List.of();
     private boolean discovers;
+    private int size;
     private boolean allowShrink;
 
     /**
@@ -75,7 +80,24 @@ final class RegistryAssembly {
                                 row.value().list(MaintenanceSchema.KEY)));
             }
         });
-        services.addAll(file.services());
+        for (RawService service : file.services()) {
+            size += SERVICE_SIZE + service.keys().list(ServiceSchema.BACKENDS).size();
+            if (isTooLarge()) {
+                problems.add(
+                        service.name(),
+                        "the registry is too large from here on, expected at most " + LARGEST
+                                + " backends in all its files, where each service counts as " + SERVICE_SIZE
+                                + " more; divide the services among several groups of nodes");
+                services.clear();
+                return;
+            }
+            services.add(service);
+        }
+    }
+
+    /** Whether that was told, so that no more files are to be read. */
+    boolean isTooLarge() {
+        return size > LARGEST;
     }
 
     Registry build(String version) {

@@ -75,7 +75,7 @@ public final class RegistryLoader {
 
     private void read(Path file, MappingSchema<RawRegistry> form, List<Path> chain) {
         watched.add(file);
-        Optional<SourceFile> source = SourceFile.read(file, problems);
+        Optional<SourceFile> source = assembly.isTooLarge() ? Optional.empty() : SourceFile.read(file, problems);
         if (source.isEmpty()) {
             return;
         }

@@ -7,6 +7,7 @@ import org.snakeyaml.engine.v2.comments.CommentLine;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.exceptions.ComposerException;
+import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.parser.ParserImpl;
@@ -22,6 +23,18 @@ final class BoundedComposer extends Composer {
 
     /** Four times what 5,000 backends need. */
     static final int MOST_VALUES = 200_000;
+
+    /** It may well be valid. */
+    static final class TooManyValuesException extends ComposerException {
+        private static final long serialVersionUID = 1L;
+
+        TooManyValuesException(Optional<Mark> at) {
+            super(
+                    "more than " + MOST_VALUES
+                            + " values in one file, expected fewer: split it, and name the parts in 'include'",
+                    at);
+        }
+    }
 
     private int depth;
     private int values;
@@ -61,7 +74,7 @@ final class BoundedComposer extends Composer {
 
     private void count() {
         if (++values > MOST_VALUES) {
-            throw refuse("more than " + MOST_VALUES + " values");
+            throw new TooManyValuesException(parser.peekEvent().getStartMark());
         }
     }
 

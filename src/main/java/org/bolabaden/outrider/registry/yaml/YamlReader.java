@@ -16,6 +16,9 @@ import org.snakeyaml.engine.v2.nodes.Node;
  * @param keys whether a word is a key that our files have: a message may repeat it
  */
 public record YamlReader(Problems problems, Predicate<String> keys) {
+    private static final int SMALLEST_BUFFER = 1_024;
+    private static final int MOST_BUFFERS = 32;
+
     /** The document; empty when it was told why there is none, or when the file has no value at all. */
     public Optional<Yaml> read(SourceFile file) {
         return file.text(problems).flatMap(text -> parse(file, text));
@@ -39,6 +42,9 @@ public record YamlReader(Problems problems, Predicate<String> keys) {
         LoadSettings settings = LoadSettings.builder()
                 .setLabel(file.path().toString())
                 .setCodePointLimit(SourceFile.LARGEST)
+
+                // The library copies all of a line anew for each buffer that it reads of it.
+                .setBufferSize(Math.max(SMALLEST_BUFFER, text.length() / MOST_BUFFERS))
                 .setAllowNonScalarKeys(true)
                 // Our own budget counts values: the library's default refuses one check shared by 51 services.
                 .setMaxAliasesForCollections(Integer.MAX_VALUE)
@@ -56,6 +62,8 @@ public record YamlReader(Problems problems, Predicate<String> keys) {
                 return Optional.empty();
             }
             return new TreeBuilder(file.path(), problems).build(root);
+        } catch (BoundedComposer.TooManyValuesException many) {
+            problems.add(place(file, many.getProblemMark()), many.getProblem());
         } catch (MarkedYamlEngineException malformed) {
             SourcePosition where = place(file, malformed.getProblemMark().or(malformed::getContextMark));
             String remedy = new BrokenYaml(

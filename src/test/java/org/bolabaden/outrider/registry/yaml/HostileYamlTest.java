@@ -7,16 +7,21 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
+import org.bolabaden.outrider.process.ThreadTime;
 import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.load.ConfigurationFiles;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,9 +59,37 @@ class HostileYamlTest {
         assertThat(lint(directory, ("[" + "a,".repeat(1_000_000) + "]").getBytes(StandardCharsets.UTF_8)))
                 .singleElement()
                 .asString()
-                .endsWith("not valid YAML: more than 200000 values");
+                .contains("more than 200000 values in one file")
+                .doesNotContain("not valid");
         assertThat(lint(directory, "[".repeat(100_000).getBytes(StandardCharsets.UTF_8)))
                 .containsExactly("1:41: not valid YAML: nested more than 40 levels deep");
+    }
+
+    @Test
+    @Tag("slow")
+    void theLimitIsOfAllFilesTogether(@TempDir Path directory) throws IOException {
+        for (int part = 0; part < 4; part++) {
+            Files.writeString(
+                    directory.resolve("part" + part + ".yaml"),
+                    IntStream.range(3_000 * part, 3_000 * (part + 1))
+                            .mapToObj("  s%d.example.org: {backends: [\"a:80\", \"b:80\", \"c:80\"]}%n"::formatted)
+                            .collect(Collectors.joining("", "http:\n", "")));
+        }
+
+        assertThat(lint(directory, "version: 1\ninclude: [\"part*.yaml\"]\n".getBytes(StandardCharsets.UTF_8)))
+                .singleElement()
+                .asString()
+                .contains("s8000.example.org", "at most 40000 backends");
+    }
+
+    @Test
+    void oneLongLineCostsNoMoreThanManyShortOnes(@TempDir Path directory) throws IOException {
+        long began = ThreadTime.nanos();
+
+        assertThat(lint(directory, ("version: 1\n#" + "x".repeat(4_000_000)).getBytes(StandardCharsets.UTF_8)))
+                .isEmpty();
+
+        assertThat(Duration.ofNanos(ThreadTime.nanos() - began)).isLessThan(Duration.ofSeconds(4));
     }
 
     @Test
