@@ -85,7 +85,7 @@ final class ServerAdditions {
                 left.add(add.server());
                 continue;
             }
-            switch (pass.reach(add)) {
+            switch (known.found().ours() ? unlessByReload(pass.reach(add), actual.worker()) : pass.reach(add)) {
                 case ServerReach.Known like ->
                     reached.put(
                             add.server(),
@@ -100,6 +100,13 @@ final class ServerAdditions {
             }
         }
         return sparing(left, completed(todo, reached, left));
+    }
+
+    /** HAProxy 2 would refuse it, and that would be told a moment before our own file brings it. */
+    private static ServerReach unlessByReload(ServerReach reach, WorkerInfo worker) {
+        return reach.options().has("cookie") && worker.version().startsWith("2.")
+                ? new ServerReach.Unknown("HAProxy 2 takes a server with a cookie by a reload alone", reach.options())
+                : reach;
     }
 
     /** The commands, but for those that would silence who serves in the place of one that is not there. */
