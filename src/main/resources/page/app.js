@@ -92,6 +92,8 @@ function take(page, names) {
 
 function show() {
   const { page } = known;
+  // Until now the verdict stood alone, which is painted sooner.
+  document.querySelector(".columns").hidden = false;
   summary.render(page);
   nodes.render(known, open);
   matrix.render(known);

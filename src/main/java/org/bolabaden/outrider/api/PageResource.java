@@ -8,7 +8,10 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.files.Sha256;
 import org.bolabaden.outrider.observe.Markup;
 import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -17,19 +20,27 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Path("/")
 @Gzipped
 public class PageResource {
-    // Nothing from anywhere else, and nothing that is written into the document itself.
-    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
+    // Nothing from anywhere else, and of what is written into the document itself our own style alone.
+    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'sha256-%s'; img-src 'self';"
             + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
+    private static final int MOST_CAUSES = 10;
     private static final String NO_VERDICT = "data-is=\"unknown\"><h2 id=\"headline\">Loading</h2>";
 
     private final PageFiles files;
 
     private final Stages stages;
+    private final String policy;
+    private final String document;
 
     PageResource(PageFiles files, Stages stages) {
         this.stages = stages;
         this.files = files;
+        // In the document, so that the first paint waits for nothing else.
+        String style = named("style.css").content();
+        policy = POLICY.formatted(
+                Base64.getEncoder().encodeToString(Sha256.digest().digest(style.getBytes(StandardCharsets.UTF_8))));
+        document = named("index.html").content().replace("<style></style>", "<style>" + style + "</style>");
     }
 
     /** The page, with the verdict in it: the first paint has it, and so has who runs no script. */
@@ -37,15 +48,16 @@ public class PageResource {
     @Produces(MediaType.TEXT_HTML)
     @Operation(hidden = true)
     public Response page(@Context Request request) {
-        PageFiles.PageFile empty = named("index.html");
+
         OverviewJson overview = OverviewJson.of(stages.overview());
         String causes = overview.causes().stream()
+                .limit(MOST_CAUSES)
                 .map(cause -> "<li><strong>%s</strong><p>%s</p><p>%s</p></li>"
                         .formatted(Markup.text(cause.sentence()), Markup.text(cause.why()), Markup.text(cause.next())))
                 .collect(Collectors.joining());
         String verdict = "data-is=\"%s\"><h2 id=\"headline\">%s</h2><noscript><ul>%s</ul></noscript>"
                 .formatted(overview.condition().word(), Markup.text(overview.headline()), causes);
-        return file(PageFiles.PageFile.of(empty.type(), empty.content().replace(NO_VERDICT, verdict)), request);
+        return file(PageFiles.PageFile.of(named("index.html").type(), document.replace(NO_VERDICT, verdict)), request);
     }
 
     /** What belongs to it. */
@@ -53,21 +65,21 @@ public class PageResource {
     @Path("page/{file}")
     @Operation(hidden = true)
     public Response part(String file, @Context Request request) {
-        return file(named(file), request);
+        return file.equals("index.html") ? page(request) : file(named(file), request);
     }
 
     private PageFiles.PageFile named(String name) {
         return files.of(name).orElseThrow(() -> new NotFoundException("the page has no " + name));
     }
 
-    private static Response file(PageFiles.PageFile file, Request request) {
+    private Response file(PageFiles.PageFile file, Request request) {
         Response.ResponseBuilder unchanged = request.evaluatePreconditions(file.tag());
         Response.ResponseBuilder answer =
                 unchanged != null ? unchanged : Response.ok(file.content()).type(file.type());
         return answer.tag(file.tag())
                 // The browser asks each time, and is answered in a line while nothing has changed.
                 .header("Cache-Control", "no-cache")
-                .header("Content-Security-Policy", POLICY)
+                .header("Content-Security-Policy", policy)
                 .header("X-Content-Type-Options", "nosniff")
                 .header("Referrer-Policy", "no-referrer")
                 .build();

@@ -60,6 +60,7 @@ class RedactionIT {
         // Behind the last word comes the configuration that it is run with.
         commands.put("redeploy", List.of("redeploy --timeout 1s SERVICE true"));
         commands.put("import", List.of("import --docker /no-such-socket"));
+        commands.put("incidents", List.of("incidents", "incidents SERVICE --json"));
         commands.put("failovers", List.of("failovers"));
         commands.put("drain", List.of("drain n2 --reason test"));
         commands.put("undrain", List.of("undrain n2"));
@@ -139,7 +140,7 @@ class RedactionIT {
             answers.put(health, ask("GET", health, ""));
         }
 
-        assertThat(files).contains("app.js", "style.css").hasSizeGreaterThan(8);
+        assertThat(files).contains("app.js").hasSizeGreaterThan(8);
         assertThat(answers).hasSizeGreaterThan(35);
         assertHarmless(
                 answers,

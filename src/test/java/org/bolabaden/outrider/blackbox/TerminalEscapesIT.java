@@ -173,6 +173,7 @@ class TerminalEscapesIT {
                         "drains",
                         "drain n1",
                         "failovers",
+                        "incidents",
                         "simulate --down n2",
                         "render",
                         "status --live --json"));
