@@ -20,10 +20,6 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Path("/")
 @Gzipped
 public class PageResource {
-    // Nothing from anywhere else, and of what is written into the document itself our own style alone.
-    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'sha256-%s'; img-src 'self';"
-            + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-
     private static final int MOST_CAUSES = 10;
     private static final String NO_VERDICT = "data-is=\"unknown\"><h2 id=\"headline\">Loading</h2>";
 
@@ -38,8 +34,11 @@ public class PageResource {
         this.files = files;
         // In the document, so that the first paint waits for nothing else.
         String style = named("style.css").content();
-        policy = POLICY.formatted(
-                Base64.getEncoder().encodeToString(Sha256.digest().digest(style.getBytes(StandardCharsets.UTF_8))));
+        String hash =
+                Base64.getEncoder().encodeToString(Sha256.digest().digest(style.getBytes(StandardCharsets.UTF_8)));
+        // Nothing from anywhere else, and of what is written into the document our own style alone.
+        policy = "default-src 'none'; script-src 'self'; style-src 'sha256-" + hash + "'; img-src 'self';"
+                + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
         document = named("index.html").content().replace("<style></style>", "<style>" + style + "</style>");
     }
 
