@@ -17,6 +17,7 @@ final class Nginx implements AutoCloseable {
     private final int port;
     private String health = "return 200 \"ok\\n\"";
     private String protocol = "";
+    private int keepAliveSeconds = 75;
     private Process process;
 
     Nginx(String name, Path parent) {
@@ -55,6 +56,12 @@ final class Nginx implements AutoCloseable {
         return this;
     }
 
+    /** From the next start on it closes each connection after its answer. */
+    Nginx withoutKeepAlive() {
+        keepAliveSeconds = 0;
+        return this;
+    }
+
     Nginx start() {
         try {
             Path file = Files.writeString(directory.resolve("nginx.conf"), configuration());
@@ -77,7 +84,7 @@ final class Nginx implements AutoCloseable {
                 error_log error.log;
                 events { worker_connections 256; }
                 http {
-                    access_log off;
+                    access_log off; keepalive_timeout %d;
                     client_body_temp_path body; proxy_temp_path proxy; fastcgi_temp_path fastcgi;
                     uwsgi_temp_path uwsgi; scgi_temp_path scgi;
                     server {
@@ -86,7 +93,7 @@ final class Nginx implements AutoCloseable {
                         location /_healthz { %s; }
                     }
                 }
-                """.formatted(address, port, protocol, name, health);
+                """.formatted(keepAliveSeconds, address, port, protocol, name, health);
     }
 
     private boolean accepts() {

@@ -113,6 +113,9 @@ class RenderedTraefikIT {
     @Test
     void oneThatIsHeldForComingAndGoingTakesOverAtOnceWhenTheOtherDies() {
         sidecar.close();
+        // Traefik repeats no request that it wrote to a kept connection before it saw that one end.
+        peer.kill();
+        peer.withoutKeepAlive().start();
         sidecar.watcher("""
                         node: elsewhere
                         health_checks: {flap: {half_life: 60s, suppress: 1800, reuse: 1500}}
