@@ -7,13 +7,14 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.bolabaden.outrider.observe.EventLog;
 
 /**
  * The events of a sidecar, each once, in whatever way they are learnt: from its list, which has the last thousand, and from
  * its stream, which has those from now on. When the stream breaks, the list tells what was missed.
  */
 final class EventFeed {
-    private static final int LISTED = 1_000;
+
     private static final int REMEMBERED = 4_000;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -35,7 +36,7 @@ final class EventFeed {
 
     /** Those that it remembers, that many at the most. */
     void recent(int limit) throws IOException {
-        JsonNode all = client.get("/api/v1/events?limit=" + LISTED);
+        JsonNode all = client.get("/api/v1/events?limit=" + EventLog.REMEMBERED);
         for (int i = 0; i < all.size(); i++) {
             // The older ones are no news later either.
             pass(all.get(i), i >= all.size() - limit);
@@ -70,7 +71,7 @@ final class EventFeed {
 
     private boolean caughtUp() {
         try {
-            recent(LISTED);
+            recent(EventLog.REMEMBERED);
             return true;
         } catch (IOException gone) {
             return false;

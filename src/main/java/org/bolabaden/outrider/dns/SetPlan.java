@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.dns;
 
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.bolabaden.outrider.observe.Worded;
 
 /**
@@ -49,15 +49,13 @@ public record SetPlan(RecordKey key, Standing standing, String reason, List<Chan
         return new SetPlan(key, Standing.CHANGING, changes.getFirst().reason(), List.copyOf(changes));
     }
 
-    /** The same, unless its name is one of those, which have a record of that type and so can have no address. */
-    public SetPlan beside(Map<String, String> obstacles) {
-        String type = obstacles.get(key.name());
-        return type == null
+    /** The same, unless its name is one of those, which are a CNAME and so can have no address. */
+    public SetPlan beside(Set<String> aliases) {
+        return !aliases.contains(key.name())
                 ? this
                 : settled(
                         key,
                         Standing.REFUSED,
-                        "the name's " + type
-                                + " record allows no address beside it; delete that record, or take the name out of dns.names");
+                        "the name's CNAME record allows no address beside it; delete that record, or take the name out of dns.names");
     }
 }

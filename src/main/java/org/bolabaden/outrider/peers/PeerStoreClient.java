@@ -117,7 +117,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
 
     /** A store that is given up anyway gets the time that TLS and a login take on a slow link or machine; else it would never be back. */
     final Duration deadline() {
-        return failures < LIVES ? DEADLINE : DEADLINE.multipliedBy(PATIENT);
+        return failures < PeerStoreSync.FALL ? DEADLINE : DEADLINE.multipliedBy(PATIENT);
     }
 
     private void cancelTimer() {

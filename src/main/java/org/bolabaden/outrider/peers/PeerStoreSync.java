@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * threads.
  */
 final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
-    private static final int FALL = 3;
+    static final int FALL = 3;
     // What changes at once is told at once, in one word.
     private static final long SOON_MILLIS = 50;
 

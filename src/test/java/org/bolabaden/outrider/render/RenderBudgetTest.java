@@ -16,6 +16,7 @@ class RenderBudgetTest {
 
     @Test
     void timeWithoutAProcessorDoesNotCount() throws InterruptedException {
+        // Awaits nothing: it is the time that must not count, and more of it does no harm.
         Thread.sleep(400);
 
         assertThatCode(() -> budget.step(AT)).doesNotThrowAnyException();

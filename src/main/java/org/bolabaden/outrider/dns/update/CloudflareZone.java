@@ -11,10 +11,11 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.dns.Change;
 import org.bolabaden.outrider.dns.ZoneRecord;
 import org.bolabaden.outrider.http.HttpCaller;
@@ -38,7 +39,7 @@ final class CloudflareZone implements Zone {
     private final Map<String, String> environment;
     private final HttpCaller web;
     private final RequestBudget budget;
-    private final Map<String, String> obstacles = new HashMap<>();
+    private final Set<String> aliases = new HashSet<>();
     private Optional<String> found = Optional.empty();
 
     CloudflareZone(Cloudflare settings, Map<String, String> environment, HttpCaller web, RequestBudget budget) {
@@ -53,12 +54,12 @@ final class CloudflareZone implements Zone {
         ProviderCredentials secrets = secrets();
         String zone = zone(secrets, names);
         List<ZoneRecord> records = new ArrayList<>();
-        obstacles.clear();
+        aliases.clear();
         for (String name : names) {
             for (JsonNode record : pages(secrets, "/zones/" + zone + "/dns_records?name=" + encoded(name))) {
                 if (record.path("type").asText().equals("CNAME")
                         && record.path("name").asText().equalsIgnoreCase(name)) {
-                    obstacles.put(name, "CNAME");
+                    aliases.add(name);
                 }
                 CloudflareAnswers.record(record)
                         .filter(one -> one.key().name().equals(name))
@@ -69,8 +70,8 @@ final class CloudflareZone implements Zone {
     }
 
     @Override
-    public Map<String, String> obstacles() {
-        return obstacles;
+    public Set<String> aliases() {
+        return aliases;
     }
 
     @Override

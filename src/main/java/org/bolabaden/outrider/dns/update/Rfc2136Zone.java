@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class Rfc2136Zone implements Zone {
     private final Rfc2136 settings;
     private final int markTtl;
     private final NameServer server;
-    private final Map<String, String> obstacles = new HashMap<>();
+    private final Set<String> aliases = new HashSet<>();
     private final Map<String, Sets> read = new HashMap<>();
 
     /** What a name has, as it was read last: addresses of both kinds, and marks. */
@@ -57,12 +58,12 @@ final class Rfc2136Zone implements Zone {
     public List<ZoneRecord> records(List<String> names) throws ZoneException {
         List<ZoneRecord> records = new ArrayList<>();
         read.clear();
-        obstacles.clear();
+        aliases.clear();
         try {
             Optional<TsigKey> key = key();
             for (String name : names) {
                 if (!own(name, WireRecord.CNAME, any -> false, key).isEmpty()) {
-                    obstacles.put(name, "CNAME");
+                    aliases.add(name);
                     continue;
                 }
                 List<WireRecord> marks = own(
@@ -88,8 +89,8 @@ final class Rfc2136Zone implements Zone {
     }
 
     @Override
-    public Map<String, String> obstacles() {
-        return obstacles;
+    public Set<String> aliases() {
+        return aliases;
     }
 
     private Optional<TsigKey> key() throws IOException {

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.dns.update;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.bolabaden.outrider.dns.Change;
 import org.bolabaden.outrider.dns.ZoneRecord;
 import org.bolabaden.outrider.http.HttpCaller;
@@ -31,9 +32,9 @@ public interface Zone {
      */
     List<ZoneRecord> records(List<String> names) throws ZoneException, InterruptedException;
 
-    /** Those of the names that {@link #records} read last which can have no addresses, each with the type of record that it has. */
-    default Map<String, String> obstacles() {
-        return Map.of();
+    /** Those of the names that {@link #records} read last which are a CNAME. */
+    default Set<String> aliases() {
+        return Set.of();
     }
 
     /** The least time between two readings of so many names, when so many nodes do the same. */

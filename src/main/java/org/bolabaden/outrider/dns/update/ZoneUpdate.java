@@ -58,7 +58,7 @@ record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted
             throws ZoneException, InterruptedException {
         List<ZoneRecord> observed = zone.records(names);
         return ZonePlanner.plan(wanted, observed).stream()
-                .map(plan -> plan.beside(zone.obstacles()))
+                .map(plan -> plan.beside(zone.aliases()))
                 .map(plan -> new DnsStatus.OfSet(plan, address(wanted, plan), of(plan, observed)))
                 .toList();
     }
