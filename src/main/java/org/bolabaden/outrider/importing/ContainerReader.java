@@ -124,7 +124,7 @@ public record ContainerReader(String node) {
             return new LeftOut(
                     from,
                     String.valueOf(reason.getMessage()),
-                    middlewares(container, router).isEmpty() ? Set.of() : RuleHosts.named(rule));
+                    middlewares(container, router).isEmpty() ? Set.of() : TraefikFiles.guardedHosts(rule));
         }
     }
 

@@ -24,6 +24,9 @@ record HaproxyFile(String file, List<ProxySection> sections) {
         for (ProxySection front : sections) {
             if (front.kind().matches("frontend|listen")) {
                 List<ProxySection.Line> ways = ways(front);
+                if (front.kind().equals("listen") && front.all("server").isEmpty()) {
+                    unused.remove(front.name());
+                }
                 ways.forEach(way -> {
                     unused.remove(way.word(1));
                     found.add(service(front, way, Optional.ofNullable(backends.get(way.word(1)))));

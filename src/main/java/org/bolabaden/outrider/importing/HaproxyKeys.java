@@ -19,8 +19,9 @@ record HaproxyKeys(ProxySection section, ServiceDraft draft) {
                     + "|tcp-request inspect-delay|tcp-request content accept|(http-request )?redirect scheme https|http-request (set|add)-header X-Forwarded-(Proto|Port|Host|For))( .*)?");
     private static final Pattern GUARD = Pattern.compile(
             "((http|tcp)-request|block|reqi?(deny|tarpit)|filter|\\.if) (?!(set|add|del|replace|track)-|capture|cache-use|redirect (location|prefix|code \\d+ \\w+) \\S+( code \\d+)?( if [^!]*)?$).*");
+    private static final Pattern LOCAL = Pattern.compile("(ipv[46]@)?(127\\.|localhost:|\\[?::1]?:|/|unix@|abns@).*");
     private static final Pattern SERVER_WORDS = Pattern.compile(
-            "(?<=^| )((cookie|weight|verify|ca-file|verifyhost|alpn|proto|inter|fall|rise|init-addr|resolvers) \\S+|check(-ssl|-send-proxy)?|ssl|send-proxy(-v2)?)(?= |$)");
+            "(?<=^| )((cookie|port|weight|verify|ca-file|verifyhost|alpn|proto|inter|fall|rise|init-addr|resolvers) \\S+|check(-ssl|-send-proxy)?|ssl|send-proxy(-v2)?)(?= |$)");
 
     /** Of a frontend, a backend, or what is both. */
     void say() {
@@ -137,6 +138,10 @@ record HaproxyKeys(ProxySection section, ServiceDraft draft) {
                 .filter(word -> word.startsWith("/"))
                 .findFirst()
                 .ifPresent(path -> draft.mapping("check").put("path", path));
+        line.words().stream()
+                .filter(word -> word.matches("HEAD|OPTIONS|POST"))
+                .findFirst()
+                .ifPresent(method -> draft.mapping("check").put("method", method));
     }
 
     private boolean expect(ProxySection.Line line) {
@@ -153,7 +158,15 @@ record HaproxyKeys(ProxySection section, ServiceDraft draft) {
         if (line.after("verify").matches("required|optional")) {
             draft.close(line + " asks for clients' certificates");
         }
-        if (!line.word(1).matches("(\\*|0\\.0\\.0\\.0|::|\\[::])?:.*")) {
+        String port = line.word(1).replaceFirst(".*:", "");
+        if (!draft.isTcp() && port.matches("(?!(80|443)$)[0-9]+")) {
+            // This also keeps the servers behind two ports out of one pool.
+            draft.notes.add("it was at port " + port + ": all http services share haproxy.http_bind and https_bind");
+        }
+        if (section.all("bind").stream()
+                .allMatch(one -> LOCAL.matcher(one.word(1)).matches())) {
+            draft.close("it was bound at " + line.word(1) + ", for this host alone");
+        } else if (!line.word(1).matches("(\\*|0\\.0\\.0\\.0|::|\\[::])?:.*")) {
             draft.notes.add(
                     "it was bound at " + line.word(1) + " alone: set that under haproxy in watcher.yaml, or use allow");
         }
@@ -162,7 +175,6 @@ record HaproxyKeys(ProxySection section, ServiceDraft draft) {
                     + (draft.isTcp() ? "accept_proxy" : "haproxy.accept_proxy in watcher.yaml"));
         }
         if (draft.isTcp()) {
-            String port = line.word(1).replaceFirst(".*:", "");
             if (draft.keys.has("port") && !draft.keys.path("port").asText().equals(port)) {
                 draft.lacks(line.toString());
                 return;
@@ -172,6 +184,27 @@ record HaproxyKeys(ProxySection section, ServiceDraft draft) {
                 draft.keys.put("certificate", line.after("crt"));
             }
         }
+    }
+
+    /** A service has one check: so its servers have to agree. */
+    private void checkPort(ProxySection.Line server) {
+        String port = checkPortOf(server);
+        if (port.isEmpty()) {
+            return;
+        }
+        if (section.all("server").stream().map(this::checkPortOf).allMatch(port::equals)) {
+            draft.mapping("check").put("port", port);
+        } else {
+            draft.lacks("the check at port " + port + " of the server " + server.word(1));
+        }
+    }
+
+    private String checkPortOf(ProxySection.Line server) {
+        return Stream.concat(Stream.of(server), section.all("default-server").reversed().stream())
+                .map(line -> line.after("port"))
+                .filter(port -> port.matches("[0-9]+"))
+                .findFirst()
+                .orElse("");
     }
 
     private void server(ProxySection.Line own) {
@@ -193,6 +226,7 @@ record HaproxyKeys(ProxySection section, ServiceDraft draft) {
         } else {
             draft.backend(place);
         }
+        checkPort(own);
         boolean http2 = line.after("proto").equals("h2") || line.after("alpn").equals("h2");
         if (!draft.isTcp() && (tls || http2)) {
             draft.keys.put("protocol", http2 ? (tls ? "h2" : "h2c") : "https");

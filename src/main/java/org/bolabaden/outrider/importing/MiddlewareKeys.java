@@ -153,7 +153,8 @@ record MiddlewareKeys(TraefikTable defined, String provider, ServiceDraft draft)
                 .map(key -> key.toLowerCase(Locale.ROOT))
                 .sorted(Comparator.comparing(NAMED_HEADERS::containsKey))
                 .toList();
-        if (!named.stream().allMatch(key -> FIXED_HEADERS.containsKey(key) || NAMED_HEADERS.containsKey(key))) {
+        if (!named.stream().allMatch(key -> FIXED_HEADERS.containsKey(key) || NAMED_HEADERS.containsKey(key))
+                || setsConnection(own)) {
             return false;
         }
         for (String way : List.of("request", "response")) {
@@ -178,6 +179,12 @@ record MiddlewareKeys(TraefikTable defined, String provider, ServiceDraft draft)
                             + (own.at("stsPreload").exists() ? "; preload" : ""));
         }
         return true;
+    }
+
+    /** Recipes for WebSockets do, and services.yaml refuses that header. */
+    private static boolean setsConnection(TraefikTable own) {
+        return own.at("customRequestHeaders", "Connection").exists()
+                || own.at("customResponseHeaders", "Connection").exists();
     }
 
     private boolean redirect(TraefikTable own) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.observe.SavedText;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.registry.yaml.Problems;
@@ -43,9 +44,10 @@ public record ProxyFiles(List<Finding> found, List<SourceFile> others) {
         Problems problems = new Problems();
         for (SourceFile file : files) {
             String text = SavedText.ofAscii(file.bytes());
-            if (COMPOSE.matcher(text).find()) {
+            String flush = unindented(text);
+            if (COMPOSE.matcher(flush).find()) {
                 read.others.add(file);
-            } else if (YAML.matcher(text).find() || TOML.matcher(text).find()) {
+            } else if (YAML.matcher(flush).find() || TOML.matcher(text).find()) {
                 tree(file, text, problems).ifPresent(tree -> dynamic.put(file.path(), tree));
             } else if (HAPROXY.matcher(text).find()) {
                 read.found.addAll(
@@ -64,6 +66,16 @@ public record ProxyFiles(List<Finding> found, List<SourceFile> others) {
         return read;
     }
 
+    /** YAML may be indented as a whole. */
+    private static String unindented(String text) {
+        return text.lines()
+                .filter(line -> !line.isBlank()
+                        && !line.startsWith("---")
+                        && !line.strip().startsWith("#"))
+                .collect(Collectors.joining("\n"))
+                .stripIndent();
+    }
+
     private static Optional<JsonNode> tree(SourceFile file, String text, Problems problems) {
         if (text.lines().anyMatch(line -> line.contains("{{") && !line.strip().startsWith("#"))) {
             problems.add(
@@ -71,7 +83,7 @@ public record ProxyFiles(List<Finding> found, List<SourceFile> others) {
                     "has Go templates ('{{'), expected their values in their place, or --traefik with the API of the Traefik that reads it");
             return Optional.empty();
         }
-        if (YAML.matcher(text).find()) {
+        if (YAML.matcher(unindented(text)).find()) {
             return new YamlReader(problems, key -> true).read(file).map(ProxyFiles::tree);
         }
         try {

@@ -44,11 +44,14 @@ record TraefikFiles(TraefikTable all) {
         } catch (IllegalArgumentException other) {
             return new Finding.LeftOut(
                     from,
-                    "of its rule: " + other.getMessage(),
-                    middlewares.isEmpty() ? Set.of() : RuleHosts.named(rule));
+                    "of its rule: "
+                            + (rule.contains("${")
+                                    ? "it has a variable, expected the value in its place"
+                                    : other.getMessage()),
+                    middlewares.isEmpty() || tcp ? Set.of() : guardedHosts(rule));
         }
         MiddlewareKeys words = new MiddlewareKeys(all.at(section, "middlewares"), "file", draft);
-        if (!router.at("tls").exists()
+        if (isForPlainHttp(router)
                 && middlewares.size() == 1
                 && words.type(middlewares.getFirst()).equals("redirectscheme")) {
             return new Finding.LeftOut(from, "it sends plain HTTP to HTTPS, which is done for each service");
@@ -72,10 +75,21 @@ record TraefikFiles(TraefikTable all) {
         return draft.backends.isEmpty() ? new Finding.LeftOut(from, "it leads to no server in these files") : draft;
     }
 
+    /** Where the middlewares of a router with that rule hold: without a word about hosts, at all of them. */
+    static Set<String> guardedHosts(String rule) {
+        return rule.matches("(?is).*(host\\w{0,9} ?\\(|\\$\\{).*") ? RuleHosts.named(rule) : Set.of("*");
+    }
+
+    /** Such a router may have tls all the same, to order a certificate. */
+    private static boolean isForPlainHttp(TraefikTable router) {
+        return !router.at("tls").exists()
+                || String.join(",", router.at("entryPoints").texts()).matches("(?i)http|web");
+    }
+
     /** Of a router in a file or in labels. */
     static void https(TraefikTable router, ServiceDraft draft) {
         TraefikTable tls = router.at("tls");
-        if (tls.at("certResolver").exists()) {
+        if (tls.at("certResolver").exists() && !tls.at("certResolver").text().isEmpty()) {
             draft.mapping("https").put("resolver", tls.at("certResolver").text());
         }
         if (!tls.at("options").text().matches("|default")) {
@@ -83,9 +97,13 @@ record TraefikFiles(TraefikTable all) {
         }
         tls.beyond("certResolver options").forEach(key -> draft.lacks("tls." + key));
         List<String> entryPoints = router.at("entryPoints").texts();
-        if (!entryPoints.isEmpty()
-                && entryPoints.stream().noneMatch(name -> name.matches("(?i)https?|web(-?secured?)?"))) {
+        List<String> others = entryPoints.stream()
+                .filter(name -> !name.matches("(?i)https?|web(-?secured?)?"))
+                .toList();
+        if (!others.isEmpty() && others.equals(entryPoints)) {
             draft.close("it listens at " + String.join(", ", entryPoints) + " alone");
+        } else {
+            others.forEach(name -> draft.lacks("the entry point " + name));
         }
         if (router.at("parentRefs").exists()) {
             draft.close("what its parent routers ask for");
