@@ -1,0 +1,124 @@
+package org.bolabaden.outrider.importing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.drain.Drains;
+import org.bolabaden.outrider.health.Verdict;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.PlanInput;
+import org.bolabaden.outrider.plan.Planner;
+import org.bolabaden.outrider.registry.Backend;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.PoolRules;
+import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.render.Renderer;
+import org.bolabaden.outrider.render.TemplateModelBuilder;
+import org.bolabaden.outrider.render.TraefikRouters;
+import org.bolabaden.outrider.traefik.RunningTraefik;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** How many of a sample of public proxy files can be written whole in services.yaml, by a stand-in for each kind of need. */
+class SiteKindsTest {
+    private static final Path SITES = Path.of("src/test/resources/sites");
+    private static final String WATCHER = """
+            node: node1
+            state_dir: state
+            templates: [{input: "builtin:traefik-http", output: dynamic/outrider.yaml}]
+            haproxy: {certificate: /etc/haproxy/site.pem}
+            traefik: {http_entrypoint: web, https_entrypoint: websecure}
+            """;
+
+    /** The aims are 34 and 13: these are the counts as they are. */
+    @ParameterizedTest
+    @CsvSource({"traefik, 40, 32", "haproxy, 16, 11"})
+    void aFileCanBeWrittenWholeWhenAllItsNeedsHaveWords(String edge, int files, int whole) throws IOException {
+        JsonNode kinds = kinds();
+        List<String> withWords = kindsWithWords().toList();
+        List<List<String>> needs = Files.readAllLines(SITES.resolve("sample.txt")).stream()
+                .filter(line -> line.startsWith(edge + " "))
+                .map(line -> Stream.of(line.split(" ")).skip(4).toList())
+                .toList();
+
+        assertThat(needs.stream().flatMap(List::stream)).allMatch(kinds::has);
+        assertThat(needs).hasSize(files).filteredOn(withWords::containsAll).hasSize(whole);
+    }
+
+    @ParameterizedTest
+    @MethodSource("kindsWithWords")
+    void aStandInPassesLintAndIsRendered(String name, @TempDir Path directory) throws Exception {
+        ObjectNode kind = kinds().withObjectProperty(name);
+        String section = kind.has("tcp") ? "tcp" : "http";
+        ConfigurationDirectory files = written(directory, section, (ObjectNode) kind.remove(section));
+
+        assertThat(files.lint()).isEmpty();
+        assertThat(kind.properties()).isNotEmpty();
+        for (Map.Entry<String, JsonNode> expected : kind.properties()) {
+            String text = expected.getKey().equals("registry")
+                    ? files.registry(files.settings()).backends().stream()
+                            .map(Backend::check)
+                            .toList()
+                            .toString()
+                    : rendered(files, expected.getKey() + "-" + section);
+            if (expected.getValue().has("not")) {
+                assertThat(text).doesNotContain(expected.getValue().path("not").asText());
+            } else {
+                assertThat(text).contains(expected.getValue().asText());
+            }
+        }
+    }
+
+    static Stream<String> kindsWithWords() throws IOException {
+        return kinds().propertyStream()
+                .filter(kind -> !kind.getValue().has("lacks"))
+                .map(Map.Entry::getKey);
+    }
+
+    private static JsonNode kinds() throws IOException {
+        return new YAMLMapper().readTree(SITES.resolve("kinds.yaml").toFile());
+    }
+
+    private static ConfigurationDirectory written(Path directory, String section, ObjectNode service)
+            throws IOException {
+        service.putIfAbsent("backends", service.arrayNode().add("10.8.0.1:8080"));
+        Files.writeString(
+                directory.resolve("services.yaml"),
+                "version: 1\n%s:\n  a.example.org: %s\n".formatted(section, service));
+        Files.writeString(directory.resolve("watcher.yaml"), WATCHER);
+        Files.writeString(directory.resolve("users"), "ann:$2y$05$" + "a".repeat(53) + "\n");
+        return new ConfigurationDirectory(directory, Map.of());
+    }
+
+    private static String rendered(ConfigurationDirectory files, String template) throws Exception {
+        NodeSettings settings = files.settings();
+        Registry registry = files.registry(settings);
+        Verdict up = new Verdict(Verdict.Status.UP, Instant.EPOCH, "test", Optional.empty());
+        PlanInput input = PlanInput.judged(
+                registry,
+                PoolRules.NONE,
+                registry.backends().stream().collect(Collectors.toMap(Backend::id, backend -> up)),
+                Map.of(),
+                Drains.NONE,
+                Instant.EPOCH);
+        Plan plan = Planner.plan(1, input).plan();
+        TraefikRouters routers = RunningTraefik.asked(settings)
+                .routers(settings, "v", registry.services().values());
+        return new Renderer()
+                .render(Renderer.BUILTIN + template, TemplateModelBuilder.of("1", "v", settings, plan, true, routers));
+    }
+}
