@@ -39,7 +39,7 @@ public class EventsResource {
         return stages.history().events(limit).stream().collect(Collectors.joining(",\n", "[", "]"));
     }
 
-    /** Every event from now on. A reader that is too slow misses some: the log and the list have them. */
+    /** Every event from now on. The stream of a reader who is a thousand behind ends: the log has them. */
     @GET
     // Who does not say what he wants gets the list, which ends.
     @Produces(MediaType.SERVER_SENT_EVENTS + ";qs=0.5")
@@ -50,7 +50,10 @@ public class EventsResource {
         return Multi.createFrom()
                 .<RecordedEvent>emitter(
                         emitter -> emitter.onTermination(stages.events().follow(emitter::emit)),
-                        BackPressureStrategy.DROP)
+                        BackPressureStrategy.IGNORE)
+                // A reader asks for the next event when the last one is written, and events come in bursts.
+                .onOverflow()
+                .buffer(EventLog.REMEMBERED)
                 .map(json::line)
                 .onTermination()
                 .invoke(leave);
