@@ -175,6 +175,12 @@
       <version>${re2j.version}</version>
     </dependency>
     <dependency>
+      <!-- For probe.socket.LinkedCalls, which the native executable alone uses. -->
+      <groupId>org.graalvm.sdk</groupId>
+      <artifactId>nativeimage</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <version>${jspecify.version}</version>
@@ -332,7 +338,7 @@
         <version>${surefire.version}</version>
         <configuration>
           <!-- The simulation's strands are carried by its own thread. -->
-          <argLine>@{argLine} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --add-opens java.base/java.lang=ALL-UNNAMED ${keytool.here}</argLine>
+          <argLine>@{argLine} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED ${keytool.here}</argLine>
           <forkCount>${outrider.test.processes}</forkCount>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>

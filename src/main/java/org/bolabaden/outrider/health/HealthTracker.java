@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.health.BackendHealth.State;
+import org.bolabaden.outrider.probe.FailureReason;
 import org.bolabaden.outrider.probe.ProbeListener;
 import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.Backend;
@@ -178,6 +179,9 @@ public final class HealthTracker implements ProbeListener, Stage {
             // Taken out of the registry while its check was in flight.
             return interval;
         }
+        if (isOvertaken(backend, result, known)) {
+            return judgement.cadence().delay(known.state(), Duration.ZERO, interval, random.getAsDouble());
+        }
         Instant now = clock.instant();
         // A pass while nobody waits for a sign, which is nearly all there is, is spared the question.
         boolean matters = watch.waits() || ReachabilityEvidence.silent(result);
@@ -199,10 +203,44 @@ public final class HealthTracker implements ProbeListener, Stage {
         Duration lasting = Duration.between(after.verdict().since(), now);
         double chance = random.getAsDouble();
         Duration usual = judgement.cadence().delay(after.state(), lasting, interval, chance);
+        if (after.state() instanceof State.Falling
+                && result.failure()
+                        .filter(why -> why.kind().equals(FailureReason.Kind.REFUSED))
+                        .isPresent()) {
+            // No lost packet and no pause of a server looks like that.
+            return Duration.ofNanos(usual.toNanos() / 2);
+        }
         return after.settled()
                 .flatMap(status -> attention.pace(id, status))
                 .map(seldom -> judgement.cadence().seldom(seldom, usual, chance))
                 .orElse(usual);
+    }
+
+    /** Whether it timed out while one that began later passed: those are no failures in a row. */
+    private static boolean isOvertaken(Backend backend, ProbeResult result, BackendHealth known) {
+        return result.failure().filter(FailureReason::isTimeout).isPresent()
+                && known.last()
+                        .filter(last -> last.passed()
+                                && last.at().isAfter(result.at())
+                                // A clock that was put back must not excuse all that follow.
+                                && last.at()
+                                        .isBefore(result.at()
+                                                .plus(backend.check().schedule().timeout())))
+                        .isPresent();
+    }
+
+    /** The last check that a verdict over a hanging backend needs starts when half of the one before has passed. */
+    @Override
+    public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+        State twoToGo = new State.Falling(judgement.thresholds().fall() - 2);
+        Duration timeout = backend.check().schedule().timeout();
+        Duration after = Duration.ofNanos(
+                Math.max(timeout.toNanos() / 2, judgement.cadence().fast().toNanos()));
+        return of(backend.id())
+                .filter(known -> known.state().equals(twoToGo) && after.compareTo(timeout) < 0)
+                .flatMap(known -> failed.failure())
+                .filter(FailureReason::isTimeout)
+                .map(any -> after);
     }
 
     /** Watches as closely as that says from the next check on. */

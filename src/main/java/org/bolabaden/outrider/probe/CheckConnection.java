@@ -2,18 +2,13 @@ package org.bolabaden.outrider.probe;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.nio.channels.ByteChannel;
-import java.nio.channels.DatagramChannel;
-import java.nio.channels.SelectableChannel;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import jdk.net.ExtendedSocketOptions;
 import org.bolabaden.outrider.probe.FailureReason.Kind;
+import org.bolabaden.outrider.probe.socket.CheckSocket;
+import org.bolabaden.outrider.probe.socket.CheckSocket.Readiness;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,20 +53,20 @@ final class CheckConnection extends TimedTask {
     private final @Nullable HangUpWatch watch;
 
     private final ProbeLoop host;
-    private SelectableChannel channel;
+    private CheckSocket channel;
     private Prober.@Nullable Source conversations;
     private Stage stage = CONNECTING;
-    private @Nullable SelectionKey key;
+    private final Runnable whenReady;
     private long stepNanos;
 
-    CheckConnection(
-            ScheduledCheck target, Optional<InetSocketAddress> address, SelectableChannel channel, ProbeLoop host) {
+    CheckConnection(ScheduledCheck target, Optional<InetSocketAddress> address, CheckSocket channel, ProbeLoop host) {
         super(target);
         this.plan = target.plan;
         this.conversations = plan.conversations;
         this.address = address;
         this.channel = channel;
         this.host = host;
+        this.whenReady = () -> host.ready(this);
         this.watch = plan.asksForPortAlone() ? target.hangUpsAt(address.orElseThrow()) : null;
         this.openedNanos = host.now();
         this.stepNanos = openedNanos;
@@ -80,49 +75,41 @@ final class CheckConnection extends TimedTask {
     /** Connects; may end at once. */
     void start() {
         attempt(() -> {
-            channel.configureBlocking(false);
-            InetSocketAddress peer = address.orElseThrow();
-            if (channel instanceof SocketChannel stream) {
-                connect(stream, peer);
-            } else {
-                // Connected, it hears nobody else, and it hears that nobody listens.
-                ((DatagramChannel) channel).connect(peer);
+            if (!plan.overDatagrams()) {
+                setOptions();
+            }
+            // Datagrams too: connected, it hears nobody else, and it hears that nobody listens.
+            if (channel.connect()) {
                 connected();
+            } else {
+                await(Readiness.CONNECTED);
             }
         });
     }
 
-    private void connect(SocketChannel stream, InetSocketAddress peer) throws IOException {
+    private void setOptions() throws IOException {
         boolean toStay = watch != null && watch.isDue();
         if (!toStay) {
             // Closing resets: a port in TIME_WAIT for each check would use them all up. But a server that has accepted
-            // would
-            // log a reset as an error, and those checks are few.
-            stream.setOption(StandardSocketOptions.SO_LINGER, 0);
+            // would log a reset as an error, and those checks are few.
+            channel.set(CheckSocket.Flag.RESET_ON_CLOSE);
         }
-        if (!toStay && plan.speaksFirst() && host.delaysAcknowledgements) {
+        if (!toStay && plan.speaksFirst()) {
             // The acknowledgement that ends the handshake goes with our first bytes, or with the reset when there
             // are none: a packet less, and a server whose port alone is asked for never sees the connection.
-            stream.setOption(ExtendedSocketOptions.TCP_QUICKACK, false);
+            channel.set(CheckSocket.Flag.DELAY_ACKNOWLEDGEMENT);
         }
         if (plan.tls != null || plan.proxyProtocol != 0) {
             // Several small flights: Nagle's algorithm and a delayed acknowledgement cost 40 ms (FIELD-NOTES §8).
-            stream.setOption(StandardSocketOptions.TCP_NODELAY, true);
-        }
-        // On loopback the handshake is over before connect() returns, although it says "in progress".
-        if (stream.connect(peer) || (target.loopback() && stream.finishConnect())) {
-            connected();
-        } else {
-            await(SelectionKey.OP_CONNECT);
+            channel.set(CheckSocket.Flag.NO_DELAY);
         }
     }
 
     /** Goes on, on a new connection. */
-    void restart(SocketChannel other, Prober.Source next) {
+    void restart(CheckSocket other, Prober.Source next) {
         abandon();
         channel = other;
         conversations = next;
-        key = null;
         stage = CONNECTING;
         lap();
         start();
@@ -199,7 +186,7 @@ final class CheckConnection extends TimedTask {
     private void proceed() throws IOException {
         switch (stage) {
             case Connecting connecting -> {
-                if (((SocketChannel) channel).finishConnect()) {
+                if (channel.finishConnect()) {
                     connected();
                 }
             }
@@ -214,8 +201,8 @@ final class CheckConnection extends TimedTask {
 
     private void connected() throws IOException {
         connectNanos += lap();
-        if (plan.proxyProtocol != 0 && channel instanceof SocketChannel stream) {
-            ProxyHeader.send(plan.proxyProtocol, stream);
+        if (plan.proxyProtocol != 0 && !plan.overDatagrams()) {
+            ProxyHeader.send(plan.proxyProtocol, channel, address.orElseThrow());
         }
         Prober.Source source = conversations;
         TlsPeer tls = plan.tls;
@@ -224,10 +211,9 @@ final class CheckConnection extends TimedTask {
         } else if (source == null) {
             end(null);
         } else if (tls == null) {
-            introduce(new Talking(new Connection.Plain((ByteChannel) channel), source.begin()));
+            introduce(new Talking(new Connection.Plain(channel), source.begin()));
         } else {
-            TlsConnection wire =
-                    new TlsConnection((SocketChannel) channel, () -> host.tls.engine(tls, plan.address.port()));
+            TlsConnection wire = new TlsConnection(channel, () -> host.tls.engine(tls, plan.address.port()));
             handshake(new Handshaking(wire, source.begin()));
         }
     }
@@ -236,7 +222,7 @@ final class CheckConnection extends TimedTask {
         if (peer.isDue()) {
             stage = new Staying(peer);
             host.checks.hasten(this, connectNanos + HANGS_UP_WITHIN);
-            await(SelectionKey.OP_READ);
+            await(Readiness.READABLE);
         } else {
             peer.connected();
             end(null);
@@ -244,7 +230,7 @@ final class CheckConnection extends TimedTask {
     }
 
     private void hear(HangUpWatch peer) throws IOException {
-        int read = ((SocketChannel) channel).read(host.scratch.clear());
+        int read = channel.read(host.scratch.clear());
         if (read > 0) {
             peer.spoke();
             end(null);
@@ -256,10 +242,10 @@ final class CheckConnection extends TimedTask {
     private void handshake(Handshaking handshaking) throws IOException {
         stage = handshaking;
         switch (handshaking.wire.handshake(host.scratch)) {
-            case READABLE -> await(SelectionKey.OP_READ);
-            case WRITABLE -> await(SelectionKey.OP_WRITE);
+            case READABLE -> await(Readiness.READABLE);
+            case WRITABLE -> await(Readiness.WRITABLE);
             case TASK -> {
-                await(0);
+                await(Readiness.NOTHING);
                 host.offLoop(this, handshaking.wire::task);
             }
             case NOTHING_MORE -> {
@@ -283,11 +269,11 @@ final class CheckConnection extends TimedTask {
     private void follow(Talking talking, NextStep turn) throws IOException {
         status = talking.conversation.status();
         switch (turn) {
-            case NextStep.Listen listen -> await(SelectionKey.OP_READ);
+            case NextStep.Listen listen -> await(Readiness.READABLE);
             case NextStep.Say say -> say(talking, say);
             case NextStep.Prepare prepare -> {
                 stage = new Preparing(talking);
-                await(0);
+                await(Readiness.NOTHING);
                 host.offLoop(this, prepare.work());
             }
             case NextStep.Passed passed -> end(null);
@@ -308,7 +294,7 @@ final class CheckConnection extends TimedTask {
         }
         ByteBuffer rest = ByteBuffer.allocate(bytes.remaining()).put(bytes).flip();
         stage = new Sending(talking, rest);
-        await(SelectionKey.OP_WRITE);
+        await(Readiness.WRITABLE);
     }
 
     private void send(Sending sending) throws IOException {
@@ -320,7 +306,7 @@ final class CheckConnection extends TimedTask {
     private void listen(Talking talking) throws IOException {
         stage = talking;
         lap();
-        await(SelectionKey.OP_READ);
+        await(Readiness.READABLE);
     }
 
     private void read(Talking talking) throws IOException {
@@ -335,13 +321,8 @@ final class CheckConnection extends TimedTask {
         follow(talking, read < 0 ? talking.conversation.endOfStream() : talking.conversation.received(answer.flip()));
     }
 
-    private void await(int operations) throws IOException {
-        SelectionKey registered = key;
-        if (registered == null) {
-            key = channel.register(host.selector(), operations, this);
-        } else if (registered.interestOps() != operations) {
-            registered.interestOps(operations);
-        }
+    private void await(Readiness readiness) throws IOException {
+        channel.await(readiness, whenReady);
     }
 
     private long lap() {

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Who is checked, and when next. Knows no sockets; confined to the loop's thread. */
 final class CheckSchedule {
+
+    // 17 ms. Checks that start together wait for each other, which their latency must not show.
+    private static final long WIDEST_STEP = 1 << 24;
+
     private final Map<BackendId, ScheduledCheck> targets = new HashMap<>();
     private final DueQueue<ScheduledCheck> due = new DueQueue<>();
     private final Consumer<ScheduledCheck> abort;
@@ -130,6 +134,14 @@ final class CheckSchedule {
             asker.completeExceptionally(new IllegalArgumentException(
                     plan.backend.id() + " is on the schedule with another check; ask with that one"));
         }
+    }
+
+    /**
+     * A time that other checks are due at too, at most a sixty-fourth of the delay sooner: to wake up for a check costs more than
+     * the check.
+     */
+    static long withOthers(long due, long delay) {
+        return due & -Math.clamp(Long.highestOneBit(delay / 64), 1, WIDEST_STEP);
     }
 
     void schedule(ScheduledCheck target, long at) {

@@ -1,14 +1,8 @@
 package org.bolabaden.outrider.probe;
 
 import java.io.IOException;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ProtocolFamily;
-import java.net.StandardProtocolFamily;
-import java.nio.channels.DatagramChannel;
-import java.nio.channels.SelectableChannel;
-import java.nio.channels.SocketChannel;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +10,7 @@ import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.bolabaden.outrider.probe.FailureReason.Kind;
 import org.bolabaden.outrider.probe.ProbeResult.Timings;
+import org.bolabaden.outrider.probe.socket.CheckSocket;
 import org.bolabaden.outrider.process.Commands;
 import org.jspecify.annotations.Nullable;
 
@@ -177,9 +172,9 @@ final class CheckScheduler {
 
     /** Goes on, on another connection; without a socket for it the whole check starts again, late. */
     void reconnect(CheckConnection exchange, Prober.Source next) {
-        SocketChannel channel;
+        CheckSocket channel;
         try {
-            channel = SocketChannel.open(family(exchange.address));
+            channel = host.sockets().socket(exchange.address.orElseThrow(), false);
         } catch (IOException e) {
             abort(exchange.target);
             refused(exchange.target, e);
@@ -355,11 +350,9 @@ final class CheckScheduler {
     }
 
     private void connect(ScheduledCheck target) {
-        SelectableChannel channel;
+        CheckSocket channel;
         try {
-            channel = target.plan.overDatagrams()
-                    ? DatagramChannel.open(family(target.address()))
-                    : SocketChannel.open(family(target.address()));
+            channel = host.sockets().socket(target.address().orElseThrow(), target.plan.overDatagrams());
         } catch (IOException e) {
             sockets.release();
             refused(target, e);
@@ -394,12 +387,6 @@ final class CheckScheduler {
         reports.started(target, Math.max(0, late));
     }
 
-    /** Without it the JDK opens IPv6 sockets for IPv4 too, which cost more system calls. */
-    private static ProtocolFamily family(Optional<InetSocketAddress> address) {
-        boolean v6 = address.orElseThrow().getAddress() instanceof Inet6Address;
-        return v6 ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET;
-    }
-
     private void report(ScheduledCheck target, ProbeResult result) {
         target.underWay = null;
         if (!result.passed()) {
@@ -416,7 +403,10 @@ final class CheckScheduler {
         }
         long delay = reports.finished(target, result);
         if (target.regular) {
-            roster.schedule(target, target.startedNanos + delay);
+            long due = target.startedNanos + delay;
+            roster.schedule(target, result.passed() ? CheckSchedule.withOthers(due, delay) : due);
+            reports.oneMore(target, result)
+                    .ifPresent(after -> roster.schedule(target.echo(), Math.max(due, host.now()) + after.toNanos()));
         } else {
             roster.forget(target);
         }

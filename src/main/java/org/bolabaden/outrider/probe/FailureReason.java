@@ -76,6 +76,11 @@ public record FailureReason(Kind kind, String detail) {
         return kind.equals(Kind.ABSENT);
     }
 
+    /** Whether the backend let the whole timeout pass. */
+    public boolean isTimeout() {
+        return kind.equals(Kind.CONNECT_TIMEOUT) || kind.equals(Kind.RESPONSE_TIMEOUT);
+    }
+
     /** Whether a file of this machine could not be read: a password, a certificate. */
     boolean isOfOwnFile() {
         return detail.endsWith("_unreadable");

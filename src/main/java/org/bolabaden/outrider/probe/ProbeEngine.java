@@ -22,7 +22,8 @@ import org.bolabaden.outrider.registry.Stage;
  * Checks backends on their schedules, on one thread and one selector: thousands of checks a second cost little more than
  * the system calls that they are made of.
  *
- * <p>Each check has its own connection. Two checks of one backend overlap only while it is {@linkplain #suspect suspected};
+ * <p>Each check has its own connection. Two checks of one backend overlap only while it is {@linkplain #suspect suspected}
+ * or the listener asks for {@linkplain ProbeListener#oneMore one more};
  * a backend that hangs delays no other.
  * All methods may be called from any thread and return at once.
  */

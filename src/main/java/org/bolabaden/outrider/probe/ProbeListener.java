@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.probe;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.bolabaden.outrider.registry.Backend;
 
 /** Takes the results. Called on the loop's thread, so it must be quick and must not block. */
@@ -21,4 +22,9 @@ public interface ProbeListener {
      * @param lateNanos 0 or more
      */
     default void onStart(Backend backend, long lateNanos) {}
+
+    /** After {@link #onResult} of a failed check: how soon one more is to start, whether or not the next has ended by then. */
+    default Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+        return Optional.empty();
+    }
 }

@@ -3,9 +3,6 @@ package org.bolabaden.outrider.probe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
@@ -14,10 +11,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
-import jdk.net.ExtendedSocketOptions;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.probe.socket.CheckSockets;
 import org.bolabaden.outrider.registry.AddressRule;
 
 /**
@@ -38,7 +34,6 @@ final class ProbeLoop implements Runnable {
     /** A large direct buffer for the length of a call; one for all, as one thread does all. */
     final ByteBuffer scratch = ByteBuffer.allocateDirect(TlsConnection.LARGEST_READ);
 
-    private final Consumer<SelectionKey> whenReady = this::ready;
     // Bounded by who asks: schedules are made one after the other, and of each check one look-up or handshake comes
     // back.
     private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
@@ -51,11 +46,9 @@ final class ProbeLoop implements Runnable {
     private final OncePerMinute bugs;
     final CheckScheduler checks;
     final TlsContexts tls;
-    /** Whether the system knows {@code TCP_QUICKACK}. */
-    final boolean delaysAcknowledgements;
 
     private volatile boolean closed;
-    private volatile Selector selector;
+    private volatile CheckSockets sockets;
     private long lastAwake;
 
     ProbeLoop(ProbeSettings settings, Workers workers, ProbeListener listener, ProbeCounters counters, EventSink events)
@@ -75,8 +68,8 @@ final class ProbeLoop implements Runnable {
                 rule);
         this.counters = counters;
         this.bugs = new OncePerMinute(events);
-        this.selector = Selector.open();
-        this.delaysAcknowledgements = knowsQuickAck();
+        this.sockets = CheckSockets.open();
+
         ResultDispatcher reports = new ResultDispatcher(listener, events);
         this.checks = new CheckScheduler(
                 settings.maxConcurrent(),
@@ -112,7 +105,7 @@ final class ProbeLoop implements Runnable {
             }
         }
         checks.close();
-        closeSelector();
+        closeSockets();
     }
 
     private void moved(String host, List<InetAddress> addresses) {
@@ -122,7 +115,7 @@ final class ProbeLoop implements Runnable {
     /** Any thread: runs the action on the loop. */
     void post(Runnable action) {
         inbox.add(action);
-        selector.wakeup();
+        sockets.wakeup();
     }
 
     CheckSchedule roster() {
@@ -132,7 +125,7 @@ final class ProbeLoop implements Runnable {
     /** Any thread: lets the loop end. */
     void close() {
         closed = true;
-        selector.wakeup();
+        sockets.wakeup();
     }
 
     /** The nano clock. */
@@ -140,8 +133,8 @@ final class ProbeLoop implements Runnable {
         return System.nanoTime();
     }
 
-    Selector selector() {
-        return selector;
+    CheckSockets sockets() {
+        return sockets;
     }
 
     /** Runs the work off the loop and then {@link CheckConnection#ready}; the deadline stands still meanwhile. */
@@ -156,20 +149,10 @@ final class ProbeLoop implements Runnable {
         });
     }
 
-    private static boolean knowsQuickAck() throws IOException {
-        try (SocketChannel any = SocketChannel.open()) {
-            return any.supportedOptions().contains(ExtendedSocketOptions.TCP_QUICKACK);
-        }
-    }
-
     private void turn() throws IOException {
         long longest = checks.open() > 0 ? LONGEST_WAIT : LONGEST_SLEEP;
         long millis = (checks.idle(now(), longest) + 999_999) / 1_000_000;
-        if (millis == 0) {
-            selector.selectNow(whenReady);
-        } else {
-            selector.select(whenReady, millis);
-        }
+        sockets.select(millis);
         long now = now();
         long lost = now - lastAwake - TimeUnit.MILLISECONDS.toNanos(millis);
         lastAwake = now;
@@ -193,8 +176,8 @@ final class ProbeLoop implements Runnable {
         proxied.retain(names);
     }
 
-    private void ready(SelectionKey key) {
-        CheckConnection exchange = (CheckConnection) key.attachment();
+    /** Its socket is ready. */
+    void ready(CheckConnection exchange) {
         try {
             exchange.ready();
         } catch (RuntimeException bug) {
@@ -205,14 +188,14 @@ final class ProbeLoop implements Runnable {
 
     private void restart() throws IOException {
         checks.restart(now());
-        closeSelector();
-        selector = Selector.open();
+        closeSockets();
+        sockets = CheckSockets.open();
         lastAwake = now();
     }
 
-    private void closeSelector() {
+    private void closeSockets() {
         try {
-            selector.close();
+            sockets.close();
         } catch (IOException e) {
             complain(e);
         }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import org.bolabaden.outrider.probe.socket.CheckSocket;
 
 /** What a check says first to a backend that expects the PROXY protocol: the same as HAProxy's own checks. */
 final class ProxyHeader {
@@ -15,12 +15,8 @@ final class ProxyHeader {
     private ProxyHeader() {}
 
     /** Over a connection that is new, and so has room for it. */
-    static void send(int version, SocketChannel stream) throws IOException {
-        ByteBuffer header = StandardCharsets.US_ASCII.encode(
-                version == 2
-                        ? BINARY
-                        : line((InetSocketAddress) stream.getLocalAddress(), (InetSocketAddress)
-                                stream.getRemoteAddress()));
+    static void send(int version, CheckSocket stream, InetSocketAddress peer) throws IOException {
+        ByteBuffer header = StandardCharsets.US_ASCII.encode(version == 2 ? BINARY : line(stream.localAddress(), peer));
         stream.write(header);
         if (header.hasRemaining()) {
             throw new IOException("the header of the PROXY protocol was not taken");

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.probe;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.observe.Event;
@@ -43,6 +44,12 @@ final class ResultDispatcher {
             complain(e);
             return target.plan.intervalNanos;
         }
+    }
+
+    Optional<Duration> oneMore(ScheduledCheck target, ProbeResult result) {
+        return result.passed() || !target.echoes.isEmpty()
+                ? Optional.empty()
+                : listener.oneMore(target.plan.backend, result);
     }
 
     private static void answer(ScheduledCheck target, ProbeResult result) {

@@ -41,7 +41,7 @@ final class ScheduledCheck extends DueQueue.Entry {
     final List<CompletableFuture<ProbeResult>> askers = new ArrayList<>(0);
 
     private Optional<InetSocketAddress> address;
-    private boolean loopback;
+
     /** Of each address whose port alone is checked; kept by the whole, as its parts are made anew for each check. */
     private @Nullable Map<InetSocketAddress, HangUpWatch> hangUps;
 
@@ -60,7 +60,6 @@ final class ScheduledCheck extends DueQueue.Entry {
         this.echoOf = echoOf;
         this.partOf = partOf;
         this.address = address;
-        this.loopback = isLoopback(address);
     }
 
     /** One more check of the same backend at the same place. */
@@ -101,16 +100,10 @@ final class ScheduledCheck extends DueQueue.Entry {
         return plan.backend.check().common().address().isPresent() ? Optional.empty() : asked;
     }
 
-    /** Whether that is this very machine. */
-    boolean loopback() {
-        return loopback;
-    }
-
     /** Takes the address; the same object stays as long as it is the same, as it goes into every result. */
     void resolved(InetAddress resolved) {
         if (address.isEmpty() || !address.get().getAddress().equals(resolved)) {
             address = Optional.of(new InetSocketAddress(resolved, plan.address.port()));
-            loopback = isLoopback(address);
         }
     }
 
@@ -119,11 +112,6 @@ final class ScheduledCheck extends DueQueue.Entry {
         boolean stays = other.literal.isEmpty() && other.address.equals(plan.address);
         plan = other;
         address = stays ? address : other.literal;
-        loopback = isLoopback(address);
-    }
-
-    private static boolean isLoopback(Optional<InetSocketAddress> address) {
-        return address.isPresent() && address.get().getAddress().isLoopbackAddress();
     }
 
     @Override

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.probe;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
+import org.bolabaden.outrider.probe.socket.CheckSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,14 +34,14 @@ final class TlsConnection implements Connection {
         NOTHING_MORE
     }
 
-    private final SocketChannel channel;
+    private final CheckSocket channel;
     private final Callable<SSLEngine> engines;
     private @Nullable SSLEngine engine;
     private @Nullable Exception engineFailure;
     private ByteBuffer encrypted = ByteBuffer.allocate(2048);
     private ByteBuffer unsent = NOTHING;
 
-    TlsConnection(SocketChannel channel, Callable<SSLEngine> engines) {
+    TlsConnection(CheckSocket channel, Callable<SSLEngine> engines) {
         this.channel = channel;
         this.engines = engines;
     }

@@ -100,6 +100,11 @@ class SidecarWiring {
         public void onStart(Backend backend, long lateNanos) {
             counts.onStart(lateNanos);
         }
+
+        @Override
+        public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+            return health.oneMore(backend, failed);
+        }
     }
 
     SidecarWiring(

@@ -19,6 +19,8 @@ import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.BackendId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HealthTrackerTest {
     private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
@@ -107,8 +109,8 @@ class HealthTrackerTest {
         board.replace(List.of(BACKEND));
 
         assertThat(passed()).isEqualTo(Duration.ofSeconds(2));
-        assertThat(refused()).isEqualTo(Duration.ofMillis(250));
-        assertThat(refused()).isEqualTo(Duration.ofMillis(250));
+        assertThat(refused()).isEqualTo(Duration.ofMillis(125));
+        assertThat(refused()).isEqualTo(Duration.ofMillis(125));
         assertThat(refused()).isEqualTo(Duration.ofSeconds(1));
     }
 
@@ -205,5 +207,36 @@ class HealthTrackerTest {
 
         board.setCheckPacing(CheckPacing.CLOSE);
         assertThat(passed()).as("up, watched closely").isLessThan(seldom);
+    }
+
+    private static ProbeResult timedOut(Instant began) {
+        return new ProbeResult(
+                began,
+                new ProbeResult.Timings(0, 1, 0, 0, 1),
+                Optional.of(new FailureReason(FailureReason.Kind.RESPONSE_TIMEOUT)),
+                Optional.empty(),
+                0);
+    }
+
+    @Test
+    void theLastCheckOfAHangingBackendDoesNotWaitForTheOneBefore() {
+        board.replace(List.of(BACKEND));
+        passed();
+
+        assertThat(board.onResult(BACKEND, timedOut(NOW))).hasMillis(250);
+        assertThat(board.oneMore(BACKEND, timedOut(NOW))).contains(Duration.ofMillis(250));
+        board.onResult(BACKEND, timedOut(NOW));
+        assertThat(board.oneMore(BACKEND, timedOut(NOW))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"250, false", "500, true", "3600000, true"})
+    void aTimeoutDoesNotCountWhenALaterCheckPassedMeanwhile(long millisBefore, boolean counts) {
+        board.replace(List.of(BACKEND));
+        passed();
+
+        board.onResult(BACKEND, timedOut(NOW.minusMillis(millisBefore)));
+
+        assertThat(board.snapshot().get(BACKEND.id()).state().undecided()).isEqualTo(counts);
     }
 }
