@@ -87,6 +87,12 @@ record LoopSection(
 
     /** What the block sees in one round. */
     private record Element(String alias, @Nullable Object value, int index, boolean hasNext) implements Mapper {
+
+        @Override
+        public boolean appliesTo(String key) {
+            return key.startsWith(alias);
+        }
+
         @Override
         public CompletionStage<Object> getAsync(String key) {
             if (key.equals(alias)) {

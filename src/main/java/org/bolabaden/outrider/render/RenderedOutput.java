@@ -44,6 +44,11 @@ record RenderedOutput(Template template, String text, String fingerprint, String
     }
 
     private static String structure(Renderer renderer, Template template, TemplateModel model, String otherwise) {
+        if (Proxy.of(template) == Proxy.TRAEFIK && CandidateChecks.builtin(template)) {
+            // No reload hangs on it, only the history and an event: not worth a second rendering.
+            return FileContent.of(Integer.toString(model.structure().hashCode()))
+                    .fingerprint();
+        }
         try {
             return FileContent.of(renderer.render(template.input(), model.structure()))
                     .fingerprint();

@@ -137,6 +137,7 @@ public final class Renderer {
         builder.addSectionHelper(BudgetedSection.nested(new IncludeSyntax(files), budget));
         builder.addSectionHelper(BudgetedSection.nested(new EvalSectionHelper.Factory(), budget));
         builder.addLocator(files);
+        builder.addValueResolver(new ScopeLookup());
         builder.addValueResolver(new ReflectionValueResolver());
         builder.addValueResolver(quoting("haproxy", Quoting::haproxy));
         builder.addValueResolver(quoting("yaml", Quoting::yaml));

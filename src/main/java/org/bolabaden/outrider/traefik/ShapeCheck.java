@@ -62,17 +62,22 @@ record ShapeCheck(TraefikVersion version, FileFindings findings) {
     private void key(Shape.Mapping shape, String path, String key, Value.Entry entry) {
         String full = path.isEmpty() ? key : path + "." + key;
         Shape expected = shape.keys().get(key.toLowerCase(Locale.ROOT));
-        String unknown = "unknown key" + (QuotableText.isKey(key) ? " '" + key + "'" : "")
-                + (path.isEmpty() ? "" : " in " + path);
+
         if (expected == null) {
-            findings.add(entry.line(), unknown);
+            findings.add(entry.line(), unknown(path, key));
         } else if (expected instanceof Shape.Since since && !version.isAtLeast(since.release())) {
             findings.add(
                     entry.line(),
-                    unknown + ": Traefik has it since " + since.release() + ", and the one beside us is " + version);
+                    unknown(path, key) + ": Traefik has it since " + since.release() + ", and the one beside us is "
+                            + version);
         } else {
             check(expected, full, entry.line(), entry.value());
         }
+    }
+
+    private static String unknown(String path, String key) {
+        return "unknown key" + (QuotableText.isKey(key) ? " '" + key + "'" : "")
+                + (path.isEmpty() ? "" : " in " + path);
     }
 
     private void named(Shape.Named shape, String path, int line, Value value) {

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.traefik;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,11 +55,12 @@ sealed interface Value {
     record Table(int line, Map<String, Entry> entries) implements Value {
         /** The value of a key; Traefik does not tell upper from lower case in keys that it knows. */
         Optional<Value> get(String key) {
-            return entries.entrySet().stream()
-                    .filter(entry -> entry.getKey().toLowerCase(Locale.ROOT).equals(key.toLowerCase(Locale.ROOT)))
-                    .map(entry -> entry.getValue().value())
-                    .filter(value -> !(value instanceof Nothing))
-                    .findFirst();
+            for (Map.Entry<String, Entry> entry : entries.entrySet()) {
+                if (entry.getKey().equalsIgnoreCase(key) && !(entry.getValue().value() instanceof Nothing)) {
+                    return Optional.of(entry.getValue().value());
+                }
+            }
+            return Optional.empty();
         }
 
         Optional<Table> table(String key) {

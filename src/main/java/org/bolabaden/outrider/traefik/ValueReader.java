@@ -46,6 +46,9 @@ final class ValueReader {
     private final ParserImpl events;
     private final ScalarResolver resolver;
     private final Map<Anchor, Anchored> anchors = new HashMap<>();
+    // Most texts of a large file are repeated.
+    private final Map<String, String> texts = new HashMap<>();
+    private final Map<String, Tag> plainTags = new HashMap<>();
     private int values;
     private int depth;
 
@@ -140,12 +143,18 @@ final class ValueReader {
     }
 
     private Value scalar(ScalarEvent event) {
-        return tag(event).equals(Tag.NULL) ? new Nothing(line(event)) : new Scalar(line(event), event.getValue());
+        return tag(event).equals(Tag.NULL)
+                ? new Nothing(line(event))
+                : new Scalar(line(event), texts.computeIfAbsent(event.getValue(), text -> text));
     }
 
     private Tag tag(ScalarEvent event) {
         boolean plain = event.getImplicit().canOmitTagInPlainScalar();
-        return event.getTag().map(Tag::new).orElseGet(() -> resolver.resolve(event.getValue(), plain));
+        return event.getTag()
+                .map(Tag::new)
+                .orElseGet(() -> plain
+                        ? plainTags.computeIfAbsent(event.getValue(), text -> resolver.resolve(text, true))
+                        : Tag.STR);
     }
 
     private Items items(int line) {
@@ -161,7 +170,7 @@ final class ValueReader {
 
     private Table table(int line) {
         deeper(line);
-        Map<String, Entry> entries = new LinkedHashMap<>();
+        Map<String, Entry> entries = new LinkedHashMap<>(4);
         List<Value> merged = new ArrayList<>();
         while (!events.checkEvent(Event.ID.MappingEnd)) {
             Event key = events.peekEvent();
