@@ -15,6 +15,9 @@ tcp:
 http:
   www.example.org: {backends: ["node1:@a@"]}
   api: {hosts: [www.example.org, api.example.org], paths: [/api, /v1.0/], backends: ["node1:@b@"]}
+  front: {hosts: [api.example.org], paths: [/$, /api$, /api/ping/$], backends: ["node1:@a@"]}
+  report: {hosts: [www.example.org], paths: [/report$], basic_auth: users, backends: ["node1:@a@"]}
+  narrow.example.org: {max_sessions: 1, timeout: 1s, error_pages: [504.html], backends: ["node1:@a@"]}
   old-api: {hosts: [www.example.org], paths: [/api/old], strip_path: true, backends: ["node1:@c@"]}
   admin: {hosts: [www.example.org], paths: [/admin], basic_auth: users, backends: ["node1:@a@"]}
   "*.example.org": {cache: 10m, backends: ["node1:@c@"]}

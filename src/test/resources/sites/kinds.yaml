@@ -5,6 +5,9 @@ aliases: {http: {aliases: [b.example.org]}, traefik: "Host(`b.example.org`)", ha
 any-host: {http: {hosts: ["*"]}, traefik: "^.+[.]?$", haproxy: "^.+$"}
 host-pattern: {http: {hosts: ["news.*.*"]}, traefik: "^news[.][^.]+[.][^.]+[.]?$", haproxy: "^news[.][^.]+[.][^.]+$"}
 path: {http: {paths: [/shop]}, traefik: "PathPrefix(`/shop/`)", haproxy: "-m beg /shop/"}
+exact-path: {http: {paths: [/shop$]}, traefik: "Path(`/shop/`)", haproxy: "^/shop/+$"}
+error-pages: {http: {error_pages: [503.http]}, haproxy: http-error status 503 errorfile}
+server-maxconn: {http: {max_sessions: 7}, haproxy: maxconn 7}
 strip-path: {http: {paths: [/shop], strip_path: true}, traefik: stripPrefix, haproxy: replace-path}
 https: {http: {}, traefik: "tls: {}", haproxy: "ssl crt"}
 https-redirect: {http: {}, traefik: '"a.example.org:http"', haproxy: "location https://"}
@@ -30,13 +33,10 @@ check-port: {tcp: {port: 5000, check: {type: http, port: 8008}}, registry: "8008
 tcp: {tcp: {port: 5000}, haproxy: ":5000"}
 sni: {tcp: {port: 5000, sni: [b.example.org]}, haproxy: b.example.org}
 
-exact-path: {lacks: a path without what is below it}
 method: {lacks: a route by the method of the request}
 own-http-port: {lacks: an http service at another port or entry point than the others}
 certificate-names: {lacks: "the names to order a certificate for, such as a wildcard"}
 udp: {lacks: a service over UDP}
-error-pages: {lacks: HAProxy's own answers from files}
-server-maxconn: {lacks: a limit on the sessions of one backend}
 backup-server: {lacks: "a backend that stands by, wherever it runs"}
 address-from-header: {lacks: the visitor's address from X-Forwarded-For}
 scripts-and-maps: {lacks: "routes, refusals and answers by Lua and map files"}

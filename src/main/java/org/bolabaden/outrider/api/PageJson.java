@@ -19,6 +19,7 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.HostClaim;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
@@ -178,6 +179,7 @@ final class PageJson {
                     .map(host -> (secure ? "https://" : "http://")
                             + host.text()
                             + service.site().reach().paths().stream()
+                                    .map(HostClaim::stem)
                                     .findFirst()
                                     .orElse("/"));
         }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /**
  * A host and a path that a service answers for. Both edges and {@code explain} go by the order of these.
  *
- * @param path with all below it; empty: all
+ * @param path with all below it, or alone if it ends with {@code $}; empty: all
  */
 public record HostClaim(Service service, HostPattern host, String path) {
     /** Who takes a request that several would: the closest host, and of that the longest path. */
@@ -45,7 +45,20 @@ public record HostClaim(Service service, HostPattern host, String path) {
 
     /** Whether that path is its own, or below it. */
     public boolean covers(String other) {
-        return other.equals(path) || other.startsWith(path + "/");
+        if (isExact(path)) {
+            return stem(other).equals(stem(path)) || other.equals(stem(path) + "/");
+        }
+        return stem(other).equals(path) || other.startsWith(path + "/");
+    }
+
+    /** Whether nothing below that path is meant. */
+    public static boolean isExact(String path) {
+        return path.endsWith("$");
+    }
+
+    /** That path without its {@code $}; empty of the root. */
+    public static String stem(String path) {
+        return isExact(path) ? path.substring(0, path.length() - 1) : path;
     }
 
     /** Whether its service may keep somebody out. */

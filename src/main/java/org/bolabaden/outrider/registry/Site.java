@@ -17,9 +17,18 @@ import java.util.stream.Stream;
  * @param entrance how TLS and the PROXY protocol come in
  * @param sticky whether a visitor stays with one backend
  * @param timeout for how long a backend may be silent; empty: as the proxy has it
+ * @param maxSessions that this node gives one backend at once; others wait
+ * @param errorPages the proxy's own answers, each in a file whose name is its status
  */
 public record Site(
-        Reach reach, Access access, Changes changes, Entrance entrance, boolean sticky, Optional<Duration> timeout) {
+        Reach reach,
+        Access access,
+        Changes changes,
+        Entrance entrance,
+        boolean sticky,
+        Optional<Duration> timeout,
+        Optional<Integer> maxSessions,
+        List<Path> errorPages) {
     /** Where services.yaml says nothing of it. */
     public static final Site PLAIN = new Site(
             new Reach(List.of(), List.of()),
@@ -27,13 +36,15 @@ public record Site(
             new Changes(false, Map.of(), Map.of(), false, Map.of()),
             new Entrance(Optional.empty(), Optional.empty(), false, Optional.empty(), List.of()),
             false,
-            Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            List.of());
 
     /**
      * Which requests or connections are a service's.
      *
      * @param hosts names and patterns in place of its own name; of a tcp service, what clients ask for by SNI
-     * @param paths each with all below it, without a slash at the end; none: all
+     * @param paths each with all below it, or alone if it ends with {@code $}; without a slash at the end; none: all
      */
     public record Reach(List<String> hosts, List<String> paths) {}
 

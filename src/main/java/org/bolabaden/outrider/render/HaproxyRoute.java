@@ -4,6 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.HostClaim;
 import org.bolabaden.outrider.registry.HostPattern;
 
 /** Requests or connections that a frontend of HAProxy sends to a service. */
@@ -20,14 +21,20 @@ public record HaproxyRoute(TemplateModel.Service service, SiteModel.Claim claim)
     /** Of a request over HTTP. */
     public String condition() {
         return "{ var(txn.host) " + claim.match() + " }"
-                + (claim.path().isEmpty() ? "" : " { var(txn.path) -m beg " + claim.path() + "/ }");
+                + (claim.path().isEmpty() ? "" : " { var(txn.path) " + path() + " }");
+    }
+
+    private String path() {
+        return HostClaim.isExact(claim.path())
+                ? "-m reg " + Quoting.haproxy("^" + Quoting.regex(HostClaim.stem(claim.path())) + "/+$")
+                : "-m beg " + claim.path() + "/";
     }
 
     /** Of a request for its path in other letters, which many a backend reads as the same; empty: nobody is kept out there. */
     public String disguised() {
         return claim.guarded() && !claim.path().isEmpty()
-                ? "{ var(txn.host) " + claim.match() + " } { var(txn.path) -i -m beg " + claim.path()
-                        + "/ } !{ var(txn.path) -m beg " + claim.path() + "/ }"
+                ? "{ var(txn.host) " + claim.match() + " } { var(txn.path) -i " + path() + " } !{ var(txn.path) "
+                        + path() + " }"
                 : "";
     }
 }

@@ -44,6 +44,7 @@ final class HaproxySite {
         site.access().forward().ifPresent(said::ask);
         site.access().largestBody().ifPresent(said::bound);
         said.change();
+        site.errorPages().forEach(said::answerWith);
         if (!cookie.isEmpty()) {
             said.rules.add("cookie " + cookie + " insert indirect nocache httponly");
         }
@@ -56,7 +57,8 @@ final class HaproxySite {
         return new SiteModel.ForHaproxy(
                 List.copyOf(said.rules),
                 List.copyOf(said.sections),
-                options.isEmpty() ? "" : options + " check-send-proxy",
+                (options.isEmpty() ? "" : options + " check-send-proxy")
+                        + site.maxSessions().map(most -> " maxconn " + most).orElse(""),
                 site.entrance().certificate().map(Path::toString).orElse(""),
                 site.entrance().proxies(),
                 site.timeout().map(Duration::toMillis).orElse(0L));
@@ -68,6 +70,13 @@ final class HaproxySite {
         if (!http || time.toHours() > 0) {
             rules.add("timeout tunnel " + time.toMillis() + "ms");
         }
+    }
+
+    private void answerWith(Path page) {
+        String file = String.valueOf(page.getFileName());
+        rules.add("http-error status " + file.substring(0, 3)
+                + (file.endsWith(".http") ? " errorfile " : " content-type 'text/html; charset=utf-8' file ")
+                + Quoting.haproxy(page.toString()));
     }
 
     private void allow(String refusal) {

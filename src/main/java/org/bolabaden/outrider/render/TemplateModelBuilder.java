@@ -258,7 +258,7 @@ public final class TemplateModelBuilder {
         if (service.section() == Section.TCP) {
             return TemplateModel.Routers.alone(List.of());
         }
-        TraefikRouters.OfService own = routers.of(service.name());
+        TraefikRouters.OfService own = routers.of(service, settings.traefik());
         boolean guarded = service.middlewares().isEmpty()
                 && !service.site().isGuarded()
                 && routers.guarded().test(directHost);

@@ -5,6 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.TraefikVersion;
 
@@ -32,8 +35,23 @@ public record TraefikRouters(
     }
 
     /** How those of one service stand. */
-    OfService of(ServiceName service) {
-        return services.getOrDefault(service, OfService.ALONE);
+    OfService of(Service service, NodeSettings.Traefik settings) {
+        OfService planned = services.get(service.name());
+        // Nobody plans for a user's own template, and its logins must hold all the same.
+        return planned != null
+                ? planned
+                : new OfService(
+                        true,
+                        true,
+                        service.middlewares().orElse(List.of()).isEmpty()
+                                && settings.middlewares().isEmpty(),
+                        0,
+                        List.of(),
+                        Stream.concat(
+                                        settings.middlewares().stream(),
+                                        service.middlewares().stream().flatMap(List::stream))
+                                .distinct()
+                                .toList());
     }
 
     /**

@@ -97,7 +97,9 @@ public final class TraefikRules {
             return like(other.host());
         }
         String path = other.isGuarded()
-                ? "PathRegexp(`(?i)^" + Quoting.regex(other.path()).replace("/", "(/|%2f|;[^/]*)+") + "(/|%2f|;|$)`)"
+                ? "PathRegexp(`(?i)^"
+                        + Quoting.regex(HostClaim.stem(other.path())).replace("/", "(/|%2f|;[^/]*)+")
+                        + (HostClaim.isExact(other.path()) ? "(/|%2f|;[^/]*)*$`)" : "(/|%2f|;|$)`)")
                 : below(other.path());
         return other.host().equals(host) ? path : like(other.host()) + " && (" + path + ")";
     }
@@ -111,6 +113,10 @@ public final class TraefikRules {
     }
 
     private static String below(String path) {
+        if (HostClaim.isExact(path)) {
+            String stem = HostClaim.stem(path);
+            return (stem.isEmpty() ? "" : "Path(`" + stem + "`) || ") + "Path(`" + stem + "/`)";
+        }
         return "Path(`" + path + "`) || PathPrefix(`" + path + "/`)";
     }
 

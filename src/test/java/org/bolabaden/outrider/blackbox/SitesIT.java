@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Iterator;
@@ -91,6 +92,7 @@ class SitesIT {
                 .replace("@ca@", node.pki.authority().toString());
         PORTS.forEach((name, port) -> services = services.replace("@" + name + "@", port.toString()));
         node.sidecar.write("users", "\uFEFF# As Windows saves it\r\nann:" + SECRET + "\r\nbob:in the clear\r\n");
+        node.sidecar.write("504.html", "<p>100% sorry");
         warnings = node.start(services);
         await().atMost(Sidecar.PATIENCE).until(() -> node.get("www.example.org/"), "a / 200"::equals);
     }
@@ -137,6 +139,31 @@ class SitesIT {
                         .path("name")
                         .asText())
                 .isEqualTo("old-api");
+    }
+
+    @Test
+    void aPathThatEndsWithADollarTakesNothingBelowIt() {
+        Map.of("/", "a", "/api", "a", "/api/ping/?x", "a", "/api/ping/x", "b", "/else", "c")
+                .forEach((path, server) ->
+                        assertThat(node.get("api.example.org" + path)).isEqualTo(server + " " + path + " 200"));
+        Stream.of("/report", "/report/", "/report//", "/report/.", "/REPORT", "/report;x", "/report%2f", "/report/x/..")
+                .forEach(path ->
+                        assertThat(node.get("www.example.org" + path)).as(path).matches("(?s).* (302|400|401|418)"));
+        assertThat(node.get("www.example.org/report/public")).isEqualTo("a /report/public 200");
+    }
+
+    @Test
+    void haproxyLetsVisitorsWaitForABusyBackendAndAnswersWithOurPage() {
+        if (isTraefik()) {
+            assertThat(warnings).contains("max_sessions: is HAProxy's", "error_pages: are HAProxy's");
+            return;
+        }
+        long began = System.nanoTime();
+        assertThat(node.get("narrow.example.org/never?[1-3]", "--parallel", "--parallel-immediate"))
+                .contains("<p>100% sorry", " 504");
+        assertThat(Duration.ofNanos(System.nanoTime() - began))
+                .as("one after the other")
+                .isGreaterThan(Duration.ofSeconds(3));
     }
 
     @Test

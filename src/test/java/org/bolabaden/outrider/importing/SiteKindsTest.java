@@ -28,6 +28,7 @@ import org.bolabaden.outrider.render.Renderer;
 import org.bolabaden.outrider.render.TemplateModelBuilder;
 import org.bolabaden.outrider.render.TraefikRouters;
 import org.bolabaden.outrider.traefik.RunningTraefik;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,9 +45,8 @@ class SiteKindsTest {
             traefik: {http_entrypoint: web, https_entrypoint: websecure}
             """;
 
-    /** The aims are 34 and 13: these are the counts as they are. */
     @ParameterizedTest
-    @CsvSource({"traefik, 40, 32", "haproxy, 16, 11"})
+    @CsvSource({"traefik, 40, 34", "haproxy, 16, 13"})
     void aFileCanBeWrittenWholeWhenAllItsNeedsHaveWords(String edge, int files, int whole) throws IOException {
         JsonNode kinds = kinds();
         List<String> withWords = kindsWithWords().toList();
@@ -81,6 +81,16 @@ class SiteKindsTest {
                 assertThat(text).contains(expected.getValue().asText());
             }
         }
+    }
+
+    @Test
+    void aLoginHoldsInATemplateOfTheUsersOwn(@TempDir Path directory) throws Exception {
+        ConfigurationDirectory files =
+                written(directory, "http", (ObjectNode) new YAMLMapper().readTree("middlewares: [auth@file]"));
+        Files.writeString(directory.resolve("own.qute"), Renderer.source("builtin:traefik-http"));
+        Files.writeString(directory.resolve("watcher.yaml"), WATCHER.replace("builtin:traefik-http", "own.qute"));
+
+        assertThat(rendered(files, "traefik-http")).contains("[\"auth@file\", \":retry\"]");
     }
 
     static Stream<String> kindsWithWords() throws IOException {

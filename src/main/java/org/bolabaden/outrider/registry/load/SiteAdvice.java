@@ -70,6 +70,16 @@ final class SiteAdvice {
 
     private static void ofTraefik(Service service, NodeSettings.Traefik traefik, BiConsumer<String, String> say) {
         Site.Entrance entrance = service.site().entrance();
+        if (service.site().maxSessions().isPresent()) {
+            say.accept(
+                    ".max_sessions",
+                    "is HAProxy's, and Traefik serves without; expected an inFlightReq among its middlewares");
+        }
+        if (!service.site().errorPages().isEmpty()) {
+            say.accept(
+                    ".error_pages",
+                    "are HAProxy's, and Traefik serves no files; expected an errors among its middlewares");
+        }
         if (service.wire().proxyProtocol() != 0) {
             say.accept(
                     ".send_proxy",

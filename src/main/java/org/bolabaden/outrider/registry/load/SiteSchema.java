@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.bolabaden.outrider.registry.HostClaim;
 import org.bolabaden.outrider.registry.HostPattern;
 import org.bolabaden.outrider.registry.NodeLookup;
 import org.bolabaden.outrider.registry.Service;
@@ -46,12 +47,12 @@ final class SiteSchema {
             new ListSchema<>(
                     Scalars.matching(
                                     "a request path",
-                                    "a path such as /api, which takes all below it too, of letters, digits and . _ ~ @ : = + -",
-                                    PATH)
-                            .map(path -> path.replaceFirst("/$", "")),
+                                    "a path such as /api, which takes all below it too, or /api$, which does not, of letters, digits and . _ ~ @ : = + -",
+                                    "(?!.*/\\.+[$])" + PATH + "[$]?")
+                            .map(path -> path.replaceFirst("/([$]?)$", "$1")),
                     1,
                     "a list of at least one path, such as [/api]"),
-            "Only these, and all below them.");
+            "Only these, and all below those that do not end with $.");
     private static final Key<Boolean> STRIP_PATH = Scalars.flag("strip_path", false, "The backend gets /api/x as /x.");
 
     private static final Schema<Map<String, String>> HEADERS = HeadersSchema.byName(new TableSchema<>(
@@ -93,6 +94,19 @@ final class SiteSchema {
     private static final Key<Duration> TIMEOUT =
             Key.optional("timeout", Scalars.duration("1s", "24d"), "How long a backend may be silent.");
 
+    private static final Key<Integer> MAX_SESSIONS = Key.optional(
+            "max_sessions",
+            Scalars.wholeNumber("a number of sessions", 1, 1_000_000),
+            "Of HAProxy to one backend; more wait.");
+
+    private static final Key<List<Path>> ERROR_PAGES = Key.optional(
+            "error_pages",
+            new ListSchema<>(LimitedSchema.file(FilePaths.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
+            "HAProxy's own answers.");
+
+    // Those that HAProxy makes. And no other file of this node can be published so.
+    private static final String ERROR_PAGE = "(40[013458]|413|429|50[0-4])[.](html|http)";
+
     private static final Key<String> RESOLVER =
             Key.optional("resolver", TraefikSchema.NAME, "Traefik's certificate resolver.");
     private static final Key<String> OPTIONS = Key.optional(
@@ -130,11 +144,13 @@ final class SiteSchema {
             REDIRECTS,
             STICKY,
             TIMEOUT,
+            MAX_SESSIONS,
+            ERROR_PAGES,
             HTTPS,
             WireSchema.PROTOCOL,
             WireSchema.SEND_PROXY);
     static final List<Key<?>> OF_TCP =
-            List.of(SNI, CERTIFICATE, ACCEPT_PROXY, AccessSchema.ALLOW, TIMEOUT, WireSchema.SEND_PROXY);
+            List.of(SNI, CERTIFICATE, ACCEPT_PROXY, AccessSchema.ALLOW, TIMEOUT, MAX_SESSIONS, WireSchema.SEND_PROXY);
 
     private SiteSchema() {}
 
@@ -175,7 +191,9 @@ final class SiteSchema {
                         keys.get(CERTIFICATE),
                         keys.list(ACCEPT_PROXY)),
                 keys.value(STICKY),
-                keys.get(TIMEOUT));
+                keys.get(TIMEOUT),
+                keys.get(MAX_SESSIONS),
+                keys.list(ERROR_PAGES));
         return site.equals(Site.PLAIN) ? Site.PLAIN : site;
     }
 
@@ -185,6 +203,17 @@ final class SiteSchema {
         Site site = service.site();
         if (site.changes().stripPath() && site.reach().paths().isEmpty()) {
             refuse.accept(STRIP_PATH, "there is no path to strip, expected paths such as [/api] beside it");
+        }
+        if (site.changes().stripPath() && site.reach().paths().stream().anyMatch(HostClaim::isExact)) {
+            refuse.accept(
+                    STRIP_PATH,
+                    "would leave nothing of a path that ends with $, expected that at a service of its own");
+        }
+        if (!site.errorPages().stream()
+                .allMatch(page -> String.valueOf(page.getFileName()).matches(ERROR_PAGE))) {
+            refuse.accept(
+                    ERROR_PAGES,
+                    "a file is not named by an error that HAProxy answers with, expected names such as 503.html, or 503.http for one with headers");
         }
         if (site.sticky()
                 && service.backends().stream().anyMatch(backend -> backend.url().isPresent())) {
@@ -204,6 +233,8 @@ final class SiteSchema {
                     "its options hold neither for plain HTTP nor for hosts by pattern, expected full host names and 'required: true'");
         }
         if (service.primary().isPresent()) {
+            refuse.accept(
+                    MAX_SESSIONS, "would leave clients waiting for a former primary, expected maxclients in Redis");
             refuse.accept(
                     WireSchema.SEND_PROXY, "Redis does not know the PROXY protocol, expected a service without it");
         }

@@ -59,6 +59,7 @@ public final class GeneratedRegistries {
      */
     public static Optional<Registry> lintable(Path directory, long seed, NodeSettings settings) {
         try {
+            Files.writeString(directory.resolve("503.html"), "<p>Sorry");
             Path file = Files.writeString(directory.resolve("services.yaml"), yaml(seed));
             ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
             NodeSettings here = new NodeSettings(

@@ -25,6 +25,7 @@ final class SiteWriter {
         maybe(true, "timeout", "1s", "90s", "24d");
         maybe(!cached, "allow", "[10.8.0.7/24]", "['::1', '2001:db8::/32', 0.0.0.0/0, '::ffff:10.0.0.1']");
         maybe(!written.contains("primary") && !written.contains("sentinel"), "send_proxy", "v1", "v2");
+        maybe(!written.contains("primary") && !written.contains("sentinel"), "max_sessions", "1", "1000000");
         maybe(!written.contains("tls:"), "tls", "{verify: false}");
         if (http) {
             http(cached, written.contains("url:"));
@@ -39,7 +40,10 @@ final class SiteWriter {
     private void http(boolean cached, boolean byUrl) {
         boolean paths =
                 maybe(true, "paths", "[/p" + number + "]", "['/p" + number + "/a+b.c/', '/p1/~@:=" + number + "']");
-        maybe(paths, "strip_path", "true");
+        if (!maybe(paths, "strip_path", "true") && paths && random.nextBoolean()) {
+            lines.add(lines.removeLast().replaceFirst("('?])$", "\\$$1"));
+        }
+        maybe(true, "error_pages", "[503.html]");
         boolean hosts = maybe(
                 true,
                 "hosts",
