@@ -75,10 +75,15 @@ sources() {
 
 is_built() { [ "$(property "$(base_image)" '{{index .Config.Labels "org.bolabaden.outrider.sources"}}')" = "$(sources)" ]; }
 
-# An executable that is newer than all sources is taken as it is. The label comes last: it says that both images are there.
+# The two bytes of an ELF header that tell amd64 from arm64.
+processor_of() { od -An -j 18 -N 2 "$1"; }
+
+# An executable that is for this processor and newer than all sources is taken as it is. The label comes last: it says that both
+# images are there.
 build_images() {
     local target=() source=$HERE/..
-    if [ -x "$source/target/outrider" ] && [ -z "$(find "$source/src/main" "$source/pom.xml" -newer "$source/target/outrider" -print -quit)" ]; then
+    if [ -x "$source/target/outrider" ] && [ "$(processor_of "$source/target/outrider")" = "$(processor_of "$BASH")" ] &&
+        [ -z "$(find "$source/src/main" "$source/pom.xml" -newer "$source/target/outrider" -print -quit)" ]; then
         target=(--target prebuilt)
     fi
     DOCKER_BUILDKIT=1 docker build -f "$source/src/main/docker/Dockerfile.native" "${target[@]}" -t "$(base_image)" "$source" &&
