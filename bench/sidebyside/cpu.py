@@ -1,13 +1,19 @@
 """CPU and memory of checking many backends, at rest."""
 
+import contextlib
 import os
+import shutil
+import subprocess
 import time
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
 from . import blackbox, farm, figures, haproxy, outrider
-from .processes import cpu_seconds, rss_mib
+from .processes import cpu_seconds, rss_mib, running
 
 GROUP_SIZE = 10
+FLOOR = "floor.c"
+WINDOWS = 5
 HAPROXY_CHECK = "inter 2s fall 3 rise 2"
 LARGEST_FOR_BLACKBOX = 5000  # There it is asked as fast as it answers: it would take two cores to do as many.
 
@@ -22,6 +28,7 @@ class Cost:
     window: float
     rss: float
     late: str
+    own: str = ""
 
     def row(self) -> list[str]:
         return [
@@ -31,6 +38,7 @@ class Cost:
             f"{self.cpu * 1e6 / self.checks:.0f}",
             f"{100 * self.cpu / self.window:.1f} %",
             f"{self.rss:.0f} MiB",
+            self.own,
             self.late,
         ]
 
@@ -43,13 +51,13 @@ def measure(
         for size in sizes:
             for kind in ("http", "tcp"):
                 groups = farm.groups_of(kind, nginx.addresses(size), GROUP_SIZE)
-                for subject in subjects:
+                for subject in [*subjects, *([FLOOR] if shutil.which("cc") else [])]:
                     say(f"{size} {kind} backends, {subject}")
                     costs.append(cost_of(scratch, subject, nginx, groups, size, interval, warm_up, window, say))
                 if size <= LARGEST_FOR_BLACKBOX and blackbox.installed():
                     say(f"{size} {kind} backends, blackbox_exporter")
                     costs.append(_of_blackbox(scratch, groups, size, interval, window))
-    head = ["backends", "checker", "checks in the window", "CPU ms per 1,000 checks", "of a core", "RSS", "late, p99"]
+    head = ["backends", "checker", "checks in the window", "CPU ms per 1,000 checks", "of a core", "RSS", "not of files", "late, p99"]
     return figures.table(head, [cost.row() for cost in costs])
 
 
@@ -58,20 +66,42 @@ def cost_of(scratch, subject, nginx, groups, size, interval, warm_up, window, sa
     directory = os.path.join(scratch, f"cpu-{subject}-{kind}-{size}".replace(" ", "-"))
     if subject == "HAProxy":
         checker = haproxy.haproxy(directory, groups, HAPROXY_CHECK.replace("2s", f"{interval}s"))
+    elif subject == FLOOR:
+        checker = _floor(scratch, [kind, str(nginx.port), str(size), str(interval)])
     else:
         checker = outrider.outrider(subject.split()[-1], directory, groups, interval=f"{interval}s")
     with checker as (process, interface):
         time.sleep(warm_up)
-        began, seen, counted, late = time.monotonic(), nginx.accepted(), _counted(interface), _lateness(interface)
-        cpu = cpu_seconds(process.pid)
-        time.sleep(window)
-        cpu = cpu_seconds(process.pid) - cpu
-        elapsed = time.monotonic() - began
-        # HAProxy counts no checks: as many as its interval asks for.
-        checks = round(_counted(interface) - counted or size * elapsed / interval)
-        if kind == "http":
-            _compare(checks, nginx.accepted() - seen, size, say)
-        return Cost(subject, kind, size, checks, cpu, elapsed, rss_mib(process.pid), _late(late, _lateness(interface)))
+        costs = [_window(subject, kind, size, process, interface, nginx, interval, window / WINDOWS, say) for _ in range(WINDOWS)]
+        return sorted(costs, key=lambda cost: cost.cpu / cost.checks)[WINDOWS // 2]
+
+
+@contextlib.contextmanager
+def _floor(scratch: str, arguments: list[str]) -> Iterator[tuple[subprocess.Popen, None]]:
+    program = os.path.join(scratch, "floor")
+    subprocess.run(["cc", "-O2", "-Wall", "-Werror", "-o", program, os.path.join(farm.HERE, "..", FLOOR)], check=True)
+    with running([program, *arguments], f"{program}.log") as process:
+        yield process, None
+
+
+def _window(
+    subject: str, kind: str, size: int, process: subprocess.Popen, interface: object, nginx: farm.Nginx, interval: int, window: float, say: Callable[[str], None]
+) -> Cost:
+    began, seen, counted, late = time.monotonic(), nginx.accepted(), _counted(interface), _lateness(interface)
+    cpu = cpu_seconds(process.pid)
+    time.sleep(window)
+    cpu = cpu_seconds(process.pid) - cpu
+    elapsed = time.monotonic() - began
+    # HAProxy counts no checks: as many as its interval asks for.
+    checks = round(_counted(interface) - counted or size * elapsed / interval)
+    if kind == "http":
+        _compare(checks, nginx.accepted() - seen, size, say)
+    return Cost(subject, kind, size, checks, cpu, elapsed, rss_mib(process.pid), _late(late, _lateness(interface)), _own(process.pid))
+
+
+def _own(pid: int) -> str:
+    with open(f"/proc/{pid}/status") as status:
+        return f"{int(status.read().split('RssAnon:')[1].split()[0]) // 1024} MiB"
 
 
 def _of_blackbox(scratch, groups, size, interval, window) -> Cost:

@@ -11,14 +11,15 @@ import time
 from collections.abc import Callable
 
 from . import farm, figures, outrider
-from .processes import await_that, cpu_seconds, free_port, rss_mib, running
+from .processes import Missed, await_that, cpu_seconds, free_port, rss_mib, running
 
 TRAEFIK = os.path.join(os.environ.get("OUTRIDER_CACHE", os.path.expanduser("~/.cache/outrider")), "traefik", "3.6", "traefik")
 HOW = (
     "Nodes on loopback, each a Traefik and an Outrider; names are spread evenly, and come by Traefik's REST provider as they would by labels. "
     "The first node serves all names and is measured; the others only tell theirs, so that they leave it the machine. "
     "A name is added on the second node, and counted from when that answers until the first does, over TLS. "
-    "*Traefik alone* is the part of that from the written file on. *Reading* is the thread that asks Traefik's API, at the entry point for visitors."
+    "*Traefik alone* is the part of that from the written file on. *Reading* is the thread that asks Traefik's API, at the entry point for visitors. "
+    "*Hop* is the median of what a request over a kept connection takes longer at the first node than at the second; *plain* the same by a router with nothing of ours."
 )
 
 
@@ -86,6 +87,13 @@ class Node:
         with contextlib.closing(http.client.HTTPSConnection("127.0.0.1", self.edge, timeout=5, context=self.tls)) as kept:
             await_that(f"node{self.number} answers for {name}", lambda: _is_ok(kept, "GET", "/", None, {"Host": f"{name}.example.org"}), 180)
 
+    def pass_on(self, name: str, other: "Node") -> None:
+        """Sends /plain of that name to the other node, as somebody would by hand."""
+        router = {"rule": f"Host(`{name}.example.org`) && Path(`/plain`)", "priority": 1000, "entryPoints": ["websecure"], "tls": {}, "service": "plain"}
+        service = {"loadBalancer": {"serversTransport": "plain", "servers": [{"url": f"https://127.0.0.1:{other.edge}"}]}}
+        transport = {"insecureSkipVerify": True, "disableHTTP2": True}
+        self._write("dynamic/plain.yaml", {"http": {"routers": {"plain": router}, "services": {"plain": service}, "serversTransports": {"plain": transport}}})
+
     def is_settled(self, names: int) -> bool:
         time.sleep(1)
         return json.loads(outrider.Api(self.api).get("/api/v1/status"))["backends"]["healthy"] >= names
@@ -111,6 +119,27 @@ def _reading_seconds(pid: int) -> float:
     raise LookupError("Outrider has no thread that reads Traefik")
 
 
+def _hop(first: Node, owner: Node) -> str:
+    def median_millis(node: Node, path: str) -> float:
+        times = []
+        with contextlib.closing(http.client.HTTPSConnection("127.0.0.1", node.edge, timeout=5, context=node.tls)) as kept:
+            for _ in range(500):
+                began = time.perf_counter()
+                if not _is_ok(kept, "GET", path, None, {"Host": f"{owner.names[-1]}.example.org"}):
+                    raise Missed(f"node{node.number} fails a request")
+                times.append(time.perf_counter() - began)
+        return 1000 * figures.median(times)
+
+    def over_local(path: str) -> float:
+        return figures.median([median_millis(first, path) - median_millis(owner, path) for _ in range(5)])
+
+    ours = over_local("/")
+    first.pass_on(owner.names[-1], owner)
+    # Traefik reads the file, and Outrider answers with its own.
+    time.sleep(10)
+    return f"{ours:.2f} / {over_local('/plain'):.2f}"
+
+
 def _fleet(scratch: str, artefact: str, others: str, backend: str, size: int, names: int, trials: int, window: float) -> list[str]:
     nodes = [Node(scratch, number, backend) for number in range(size)]
     with contextlib.ExitStack() as stack:
@@ -134,7 +163,7 @@ def _fleet(scratch: str, artefact: str, others: str, backend: str, size: int, na
         reading, whole = _reading_seconds(pid), cpu_seconds(pid)
         time.sleep(window)
         shares = [f"{100 * seconds / window:.2f} %" for seconds in (_reading_seconds(pid) - reading, cpu_seconds(pid) - whole)]
-        return [f"{figures.median(live):.2f} / {max(live):.2f}", f"{figures.median(loading):.2f}", *shares, f"{rss_mib(pid):.0f} MiB"]
+        return [f"{figures.median(live):.2f} / {max(live):.2f}", f"{figures.median(loading):.2f}", *shares, f"{rss_mib(pid):.0f} MiB", _hop(nodes[0], nodes[1])]
 
 
 def measure(scratch: str, artefacts: list[str], trials: int, window: float, say: Callable[[str], None]) -> str:
@@ -151,4 +180,4 @@ def measure(scratch: str, artefacts: list[str], trials: int, window: float, say:
                 others = "native" if os.access(outrider.NATIVE, os.X_OK) else artefact
                 measured = _fleet(directory, artefact, others, f"http://{server.host}:{server.port}", size, names, trials, window if names > 100 else window / 6)
                 rows.append([f"{names:,} on {size} nodes", artefact, *measured])
-    return figures.table(["names", "Outrider", "served by another node, median / worst s", "Traefik alone, s", "reading", "all of Outrider", "RSS"], rows)
+    return figures.table(["names", "Outrider", "served by another node, median / worst s", "Traefik alone, s", "reading", "all of Outrider", "RSS", "hop / plain, ms"], rows)
