@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Timeout;
 /** The package of {@code ./mvnw -Pdeb package}, installed into a Debian of its own, upgraded and purged. */
 @Timeout(300)
 class DebianPackageIT {
+
+    private static final String ARCHITECTURE = System.getProperty("os.arch").replace("aarch64", "arm64");
+
     private Path deb;
     private Path root;
 
@@ -28,7 +31,7 @@ class DebianPackageIT {
         Path build = Path.of(System.getProperty("outrider.build.directory", "target"))
                 .toAbsolutePath();
         try (Stream<Path> files = Files.list(build)) {
-            deb = files.filter(file -> file.toString().endsWith("_amd64.deb"))
+            deb = files.filter(file -> file.toString().endsWith("_" + ARCHITECTURE + ".deb"))
                     .findFirst()
                     .orElse(null);
         }
@@ -51,7 +54,7 @@ class DebianPackageIT {
     @Test
     void itSaysWhatItIsAndHasWhatItShould() {
         assertThat(Debian.succeed(30, "dpkg-deb", "-I", deb.toString()))
-                .contains("Package: outrider", "Architecture: amd64", "Depends: libc6 (>= 2.34), zlib1g");
+                .contains("Package: outrider", "Architecture: " + ARCHITECTURE, "Depends: libc6 (>= 2.34), zlib1g");
         assertThat(Debian.succeed(30, "dpkg-deb", "-c", deb.toString()).lines())
                 .anyMatch(line -> line.startsWith("-rwxr-xr-x root/root") && line.endsWith("./usr/bin/outrider"))
                 .anyMatch(line -> line.startsWith("-rw-r--r-- root/root")

@@ -20,8 +20,8 @@ final class ProxyFileLines {
             "(?:- )?(?:[A-Za-z0-9_-]+|\"(?:[^\"\\\\]|\\\\.)*\"|'(?:[^']|'')*'):(?: .*)?|- .+|#.*|[\\]}{\\[].*");
 
     // These are of sites, whose lines the templates get whole.
-    private final Set<String> haproxy =
-            new HashSet<>(Set.of("stick-table", "cookie", "compression", "userlist", "http-after-response"));
+    private final Set<String> haproxy = new HashSet<>(
+            Set.of("stick-table", "cookie", "compression", "userlist", "http-after-response", "http-error"));
 
     ProxyFileLines() {
         for (String template : List.of("haproxy-http", "haproxy-tcp")) {
