@@ -17,7 +17,7 @@ public final class CommandLineInterface {
         // "run" has its own way, from when it has an event log.
         LibraryLog.silence();
         OutriderCommand root = new OutriderCommand();
-        CommandLine line = new CommandLine(root);
+        CommandLine line = root.line(args);
         ControlCodes codes = ControlCodes.secret();
         line.setOut(new CommandOutput(System.out, codes));
         line.setErr(new CommandOutput(System.err, codes));

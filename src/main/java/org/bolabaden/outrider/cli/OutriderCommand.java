@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.cli;
 
 import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -13,7 +15,15 @@ import picocli.CommandLine.ScopeType;
         versionProvider = VersionCommand.Provider.class,
         description = "Runs beside HAProxy and Traefik, so that any node answers for any service.",
         synopsisSubcommandLabel = "COMMAND",
-        subcommands = {
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:all is well",
+            "1:what you asked about is unhealthy",
+            "2:wrong usage or configuration, or the sidecar does not answer"
+        })
+public final class OutriderCommand extends BaseCommand {
+
+    private static final List<Class<?>> COMMANDS = List.of(
             RunCommand.class,
             LintCommand.class,
             RenderCommand.class,
@@ -38,15 +48,8 @@ import picocli.CommandLine.ScopeType;
             DemoCommand.class,
             DemoBackendCommand.class,
             VersionCommand.class,
-            CompletionCommand.class
-        },
-        exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {
-            "0:all is well",
-            "1:what you asked about is unhealthy",
-            "2:wrong usage or configuration, or the sidecar does not answer"
-        })
-public final class OutriderCommand extends BaseCommand {
+            CompletionCommand.class);
+
     @Option(
             names = {"-c", "--config"},
             paramLabel = "DIR",
@@ -54,6 +57,13 @@ public final class OutriderCommand extends BaseCommand {
             defaultValue = "${env:OUTRIDER_CONFIG:-/etc/bolabaden}",
             description = "Configuration directory (OUTRIDER_CONFIG; default: ${DEFAULT-VALUE})")
     private Path config = Path.of("/etc/bolabaden");
+
+    /** With all commands; or with {@code run} alone when the arguments ask for it, whose first check would wait for the others. */
+    public CommandLine line(String... args) {
+        CommandLine line = new CommandLine(this);
+        (args.length > 0 && args[0].equals("run") ? COMMANDS.subList(0, 1) : COMMANDS).forEach(line::addSubcommand);
+        return line;
+    }
 
     /** The configuration directory. */
     Path config() {

@@ -94,7 +94,9 @@ public final class PeerStage implements Stage {
         drained = planner;
         offered = discovery;
         store.start(own, observers, primaries);
-        comparison = () -> compare(own.get(), running.get(), observers.duties());
+        comparison = () -> fleet.members().isEmpty() && discord.equals(ViewDifferences.NONE)
+                ? discord
+                : compare(own.get(), running.get(), observers.duties());
     }
 
     @Override

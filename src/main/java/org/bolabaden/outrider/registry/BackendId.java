@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.registry;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Names one backend of one service for as long as the registry lists it: {@code redis-main/node1.bolabaden.org:6379}.
  *
@@ -7,6 +9,10 @@ package org.bolabaden.outrider.registry;
  * @param endpoint the host and port that the registry gives, unique in the service
  */
 public record BackendId(ServiceName service, Endpoint endpoint) implements Comparable<BackendId> {
+
+    // The golden ratio of 64 bits.
+    private static final long SPREAD = 0x9E3779B97F4A7C15L;
+
     @Override
     public int compareTo(BackendId other) {
         int byService = service.compareTo(other.service);
@@ -24,5 +30,16 @@ public record BackendId(ServiceName service, Endpoint endpoint) implements Compa
     @Override
     public String toString() {
         return service + "/" + endpoint;
+    }
+
+    /** Numbered names on numbered hosts have a record's usual codes in runs, through which {@code Map.copyOf} searches one by one. */
+    @Override
+    public int hashCode() {
+        return Long.hashCode((service.hashCode() * SPREAD + endpoint.hashCode()) * SPREAD);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof BackendId id && service.equals(id.service) && endpoint.equals(id.endpoint);
     }
 }

@@ -10,13 +10,12 @@ import org.bolabaden.outrider.observe.PrintableText;
  * or an IPv6 address without brackets. Checked by shape alone: a name need not resolve when a file is loaded.
  */
 public final class HostName {
-    private static final Pattern NAME = Pattern.compile(
-            "(?=.{1,253}$)[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?(\\.[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?)*");
-    private static final Pattern DOTTED_DIGITS = Pattern.compile("[0-9]+(\\.[0-9]+)*");
-    private static final Pattern IPV4 = Pattern.compile("((25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})(\\.(?!$)|$)){4}");
+
     private static final Pattern IPV6_CHARACTERS = Pattern.compile("[0-9A-Fa-f:.]{2,45}");
 
     private static final int LONGEST_SHOWN = 100;
+    private static final int LONGEST_NAME = 253;
+    private static final int LONGEST_LABEL = 63;
 
     private HostName() {}
 
@@ -26,9 +25,47 @@ public final class HostName {
             return true;
         }
         // All digits and dots is meant as an address, and a resolver would take 10.1 for 10.0.0.1.
-        return DOTTED_DIGITS.matcher(host).matches()
-                ? IPV4.matcher(host).matches()
-                : NAME.matcher(host).matches();
+        return isDigitsAndDots(host) ? isIpv4(host) : isName(host);
+    }
+
+    // By hand: regular expressions here were a fifth of the time that a registry takes to read.
+    private static boolean isDigitsAndDots(String host) {
+        for (int at = 0; at < host.length(); at++) {
+            if (host.charAt(at) != '.' && (host.charAt(at) < '0' || host.charAt(at) > '9')) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isIpv4(String digitsAndDots) {
+        String[] parts = digitsAndDots.split("\\.", -1);
+        for (String part : parts) {
+            if (part.isEmpty()
+                    || part.length() > 3
+                    || (part.length() == 3 && (part.startsWith("0") || part.compareTo("255") > 0))) {
+                return false;
+            }
+        }
+        return parts.length == 4;
+    }
+
+    private static boolean isName(String host) {
+        int label = 0;
+        for (int at = 0; at <= host.length(); at++) {
+            char c = at == host.length() ? '.' : host.charAt(at);
+            boolean fits =
+                    switch (c) {
+                        case '.' -> label > 0 && label <= LONGEST_LABEL && host.charAt(at - 1) != '-';
+                        case '-' -> label > 0;
+                        default -> c == '_' || (c <= 'z' && Character.isLetterOrDigit(c));
+                    };
+            if (!fits) {
+                return false;
+            }
+            label = c == '.' ? 0 : label + 1;
+        }
+        return host.length() <= LONGEST_NAME;
     }
 
     /**
@@ -47,7 +84,7 @@ public final class HostName {
 
     /** Whether the string is an IPv4 or IPv6 address, so that no resolver is needed. */
     public static boolean isAddress(String host) {
-        return IPV4.matcher(host).matches() || isIpv6(host);
+        return (isDigitsAndDots(host) && isIpv4(host)) || isIpv6(host);
     }
 
     public static boolean isIpv6(String host) {

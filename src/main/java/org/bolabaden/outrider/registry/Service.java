@@ -88,6 +88,9 @@ public record Service(
         List<String> own = section == Section.HTTP && site.reach().hosts().isEmpty()
                 ? List.of(name.value())
                 : site.reach().hosts();
+        if (own.size() == 1 && aliases.isEmpty() && site.changes().redirects().isEmpty()) {
+            return List.of(new HostPattern(own.getFirst()));
+        }
         return Stream.concat(
                         Stream.concat(own.stream(), aliases.stream()),
                         site.changes().formerHosts())

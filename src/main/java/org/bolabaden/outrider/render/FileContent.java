@@ -10,15 +10,18 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Optional;
 import org.bolabaden.outrider.files.Sha256;
+import org.jspecify.annotations.Nullable;
 
 /** What is in a file, byte for byte, and its fingerprint. */
 final class FileContent {
+    private static final int REPLACEMENT = 0xfffd;
+
     private final byte[] bytes;
-    private final String sha256;
+    // Made when it is asked for; two threads would make the same.
+    private @Nullable String sha256;
 
     private FileContent(byte[] bytes) {
         this.bytes = bytes;
-        this.sha256 = HexFormat.of().formatHex(Sha256.digest().digest(bytes));
     }
 
     static FileContent of(String text) {
@@ -40,11 +43,21 @@ final class FileContent {
 
     /** In hexadecimal digits. */
     String fingerprint() {
-        return sha256;
+        String known = sha256;
+        if (known == null) {
+            known = HexFormat.of().formatHex(Sha256.digest().digest(bytes));
+            sha256 = known;
+        }
+        return known;
     }
 
     /** As text; a file that is not in UTF-8 is taken for Latin-1, so that what is kept of it loses no letter. */
     String text() {
+        // A decoder takes three times the memory.
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        if (text.indexOf(REPLACEMENT) < 0) {
+            return text;
+        }
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()

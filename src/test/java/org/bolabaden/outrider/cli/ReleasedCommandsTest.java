@@ -5,7 +5,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.bolabaden.outrider.released.Released;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Scripts that call a release's commands go on working. */
@@ -14,7 +13,7 @@ class ReleasedCommandsTest {
 
     @Test
     void everyCommandAndOptionIsStillThere() throws IOException {
-        add(new CommandLine(new OutriderCommand()).getCommandSpec());
+        add(new OutriderCommand().line().getCommandSpec());
 
         Released.assertStillOffered("commands.txt", today);
     }

@@ -35,7 +35,7 @@ import picocli.CommandLine;
 class ManualCommandsTest {
     private static final Set<String> WANT_NO_SIDECAR = Set.of("lint", "explain", "schema", "version", "completion");
     private static final Pattern BACKEND = Pattern.compile("host: [\\w.]+, port: \\d+|\"node\\d[\\w.]*:\\d+\"");
-    private static final CommandLine COMMANDS = new CommandLine(new OutriderCommand());
+    private static final CommandLine COMMANDS = new OutriderCommand().line();
     private static final List<HttpServer> SERVERS = new ArrayList<>();
 
     @TempDir
@@ -159,7 +159,8 @@ class ManualCommandsTest {
                 || name.equals("render") && words.contains("--diff")) {
             StringWriter said = new StringWriter();
             words.addAll(List.of("--config", directory.toString()));
-            int exit = new CommandLine(new OutriderCommand())
+            int exit = new OutriderCommand()
+                    .line()
                     .setOut(new PrintWriter(said, true))
                     .setErr(new PrintWriter(said, true))
                     .execute(words.toArray(String[]::new));

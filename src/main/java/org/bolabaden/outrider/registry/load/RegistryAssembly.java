@@ -33,8 +33,8 @@ import org.bolabaden.outrider.registry.yaml.Values;
 
 /** Puts the files of a registry together: what must be unique is, what is inherited is filled in. */
 final class RegistryAssembly {
-    // 8,000 services with three backends each.
-    private static final int LARGEST = 40_000;
+    // 6,000 services with three backends each.
+    private static final int LARGEST = 30_000;
     private static final int SERVICE_SIZE = 2;
 
     private final NodeSettings settings;

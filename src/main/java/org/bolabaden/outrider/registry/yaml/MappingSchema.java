@@ -111,18 +111,22 @@ public record MappingSchema<T>(
         List<List<Key<?>>> begun = either.stream()
                 .filter(group -> group.stream().anyMatch(fields::has))
                 .toList();
-        String wanted = "expected either "
-                + String.join(" or ", either.stream().map(MappingSchema::names).toList());
+
         if (begun.size() != 1) {
             String found = begun.isEmpty() ? "incomplete, " : "too many keys, ";
-            fields.error(found + wanted);
+            fields.error(found + wanted());
             return;
         }
         for (Key<?> key : begun.getFirst()) {
             if (!fields.has(key)) {
-                fields.error("'" + key.name() + "' is missing, " + wanted);
+                fields.error("'" + key.name() + "' is missing, " + wanted());
             }
         }
+    }
+
+    private String wanted() {
+        return "expected either "
+                + String.join(" or ", either.stream().map(MappingSchema::names).toList());
     }
 
     private static String names(List<Key<?>> group) {

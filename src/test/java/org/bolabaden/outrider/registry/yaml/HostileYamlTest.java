@@ -79,7 +79,7 @@ class HostileYamlTest {
         assertThat(lint(directory, "version: 1\ninclude: [\"part*.yaml\"]\n".getBytes(StandardCharsets.UTF_8)))
                 .singleElement()
                 .asString()
-                .contains("s8000.example.org", "at most 40000 backends");
+                .contains("s6000.example.org", "at most 30000 backends");
     }
 
     @Test
