@@ -55,6 +55,7 @@ record HaproxyFile(String file, List<ProxySection> sections) {
         String name = front.isHttp() ? "" : way.word(1);
         try {
             ServiceDraft draft = new ServiceDraft(from, name, new AclReader(front).reach(way.condition()));
+            draft.pool = way.word(1);
             new HaproxyKeys(front, draft).say();
             back.filter(other -> !other.equals(front)).ifPresent(other -> new HaproxyKeys(other, draft).say());
             return draft.backends.isEmpty()

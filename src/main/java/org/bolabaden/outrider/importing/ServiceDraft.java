@@ -24,6 +24,9 @@ final class ServiceDraft implements Finding {
     /** Of a tcp service; empty: it is an http service, and named after its host. */
     final String name;
 
+    /** What its file calls its servers: those of another name are another application. */
+    String pool = "";
+
     private final String from;
     private boolean closed;
 

@@ -139,6 +139,7 @@ public final class ServicesText {
                                     ? ""
                                     : "; add " + missing + " to its backends if it is the same application")));
         } else if (first.reach.equals(draft.reach)
+                && (first.pool.equals(draft.pool) || first.backends.equals(draft.backends))
                 && first.keys.equals(draft.keys)
                 && first.notes.equals(draft.notes)) {
             first.backends.addAll(draft.backends);

@@ -41,6 +41,7 @@ record TraefikFiles(TraefikTable all) {
         ServiceDraft draft;
         try {
             draft = new ServiceDraft(from, tcp ? name : "", RuleHosts.of(rule));
+            draft.pool = router.at("service").text();
         } catch (IllegalArgumentException other) {
             return new Finding.LeftOut(
                     from,

@@ -110,4 +110,22 @@ class CommonHabitsTest {
                 .contains(SERVED)
                 .doesNotContain("Left out");
     }
+
+    @Test
+    void twoApplicationsBehindHttpAndHttpsDoNotBecomeOnePool() throws Exception {
+        assertThat(haproxy(
+                        "listen shop",
+                        "bind :443 ssl crt /a.pem",
+                        "server one app:80",
+                        "listen acme",
+                        "bind :80",
+                        "server one certbot:80"))
+                .contains(SERVED, "takes the same requests");
+        assertThat(imported(router("tls: {}")
+                                .replace(
+                                        "  services:\n",
+                                        "  services:\n    old: {loadBalancer: {servers: [{url: 'http://old'}]}}\n")
+                        + "    two: {rule: 'Host(`a.org`)', service: old, tls: {}}\n"))
+                .contains(SERVED, "takes the same requests");
+    }
 }
