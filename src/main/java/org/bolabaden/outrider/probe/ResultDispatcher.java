@@ -47,9 +47,14 @@ final class ResultDispatcher {
     }
 
     Optional<Duration> oneMore(ScheduledCheck target, ProbeResult result) {
-        return result.passed() || !target.echoes.isEmpty()
+        return result.passed() || !target.echoes.isEmpty() || runsCommand(target.plan)
                 ? Optional.empty()
                 : listener.oneMore(target.plan.backend, result);
+    }
+
+    /** A user's script may hold a lock, and fail when it meets itself. */
+    private static boolean runsCommand(PreparedCheck plan) {
+        return plan.runsCommand() || plan.parts.stream().anyMatch(ResultDispatcher::runsCommand);
     }
 
     private static void answer(ScheduledCheck target, ProbeResult result) {

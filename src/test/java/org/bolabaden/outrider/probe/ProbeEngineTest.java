@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -122,6 +125,33 @@ class ProbeEngineTest {
 
             await().until(() -> engine.engine.statistics().inFlight() == 3);
             assertThat(engine.results.of(backend)).hasSize(1);
+        }
+    }
+
+    @Test
+    void oneMoreCheckFollowsAFailureWhenTheListenerAsksButNoSecondCommand() {
+        Backend port = Backends.at(EngineFixture.closedPort()).service("port").build();
+        Backend command = Backends.at(1).service("command").command("false").build();
+        List<Backend> results = new CopyOnWriteArrayList<>();
+        List<Backend> asked = new CopyOnWriteArrayList<>();
+        try (EngineFixture engine = EngineFixture.telling(new ProbeListener() {
+            @Override
+            public Duration onResult(Backend backend, ProbeResult result) {
+                results.add(backend);
+                return Collections.frequency(results, backend) == 1 ? Duration.ZERO : NEVER;
+            }
+
+            @Override
+            public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+                asked.add(backend);
+                return Optional.of(Duration.ofMillis(5));
+            }
+        })) {
+            engine.replace(port, command);
+
+            await().until(() ->
+                    Collections.frequency(results, port) == 3 && Collections.frequency(results, command) == 2);
+            assertThat(asked).containsOnly(port);
         }
     }
 
