@@ -175,7 +175,7 @@
       <version>${re2j.version}</version>
     </dependency>
     <dependency>
-      <!-- For what the native executable alone does: LinkedCalls, YoungHeap. -->
+      <!-- For probe.socket.LinkedCalls, which the native executable alone uses. -->
       <groupId>org.graalvm.sdk</groupId>
       <artifactId>nativeimage</artifactId>
       <scope>provided</scope>
@@ -488,7 +488,7 @@
              20,000 backends with room; with half of it, collections made their checks late (bench/run with only many).
              The clients of mail and of OTLP have buffers and a Random in static fields. The JDK's cache of names reads
              how long it keeps them when its policy is initialised: Main says so, at run time. -->
-        <quarkus.native.additional-build-args>-Os,-R:MaxHeapSize=232m,-R:MaxNewSize=8m,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.bolabaden.outrider.otlp</quarkus.native.additional-build-args>
+        <quarkus.native.additional-build-args>-Os,-R:MaxHeapSize=192m,-R:MaxNewSize=8m,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.bolabaden.outrider.otlp</quarkus.native.additional-build-args>
       </properties>
     </profile>
     <profile>
