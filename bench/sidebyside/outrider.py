@@ -50,7 +50,9 @@ class Api:
     def samples(self, name: str) -> list[tuple[dict[str, str], float]]:
         """All samples of one metric, with their labels."""
         found = []
-        for line in self.get("/metrics").splitlines():
+        # Without the backends' series, whose writing would delay the checks and lengthen the window that they are counted in.
+        route = "/metrics/meters" if name.startswith(("outrider_probes_", "outrider_probe_lateness")) else "/metrics"
+        for line in self.get(route).splitlines():
             match = re.fullmatch(re.escape(name) + r"(?:\{(.*)\})? (\S+)", line)
             if match:
                 found.append((dict(re.findall(r'(\w+)="([^"]*)"', match[1] or "")), float(match[2])))
