@@ -17,7 +17,7 @@ import java.nio.channels.SocketChannel;
 import jdk.net.ExtendedSocketOptions;
 import org.eclipse.microprofile.health.Readiness;
 
-/** By the JDK's channels: on every system, with twice the system calls of {@link EpollSockets}. */
+/** By the JDK's channels: on every system, with more system calls than {@link EpollSockets}. */
 final class ChannelSockets implements CheckSockets {
 
     private final Selector selector;
