@@ -26,6 +26,10 @@ import org.bolabaden.outrider.tls.ReloadingTlsFiles;
 /**
  * Where the HTTP interface is reached. Quarkus' own listener is left out (quarkus.http.virtual): it can neither bound who is
  * connected nor exchange the authorities of callers, so this one takes connections and hands their requests to it.
+ *
+ * <p>Quarkus' listener also ends no request that comes byte by byte. Here client certificates are demanded after the
+ * handshake, so that a caller without one is told why. Answers are written to memory, within a bound, so that slow
+ * readers hold no worker, and health needs no worker at all.
  */
 @ApplicationScoped
 public class Listener implements AutoCloseable {

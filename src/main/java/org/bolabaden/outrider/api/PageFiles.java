@@ -12,7 +12,13 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The files of the status page, as they are on the class path; each is read once. */
+/**
+ * The files of the status page, as they are on the class path; each is read once.
+ *
+ * <p>The page is needed when things are wrong, perhaps on a phone, with the rest of the network gone. So it has no
+ * framework and no build step, is some 75 kB, and loads nothing from elsewhere. Events only tell it what to fetch
+ * again, so that the API stays the one truth.
+ */
 @ApplicationScoped
 class PageFiles {
     private static final Map<String, String> TYPES = Map.of(

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.stages.Stages;
 
 /**
- * Lets in whoever proves that he knows the token of {@code peers.token_file}, and proves it to him in return (decision 21). Sidecars of
+ * Lets in whoever proves that he knows the token of {@code peers.token_file}, and proves it to him in return. Sidecars of
  * earlier releases present the token itself; from where is remembered, for they want it themselves when they are asked.
  */
 @ApplicationScoped

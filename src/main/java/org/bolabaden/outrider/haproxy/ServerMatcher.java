@@ -28,6 +28,9 @@ import org.bolabaden.outrider.registry.ServiceName;
  * whose servers are its backends and nobody else's. A backend takes the server of exactly its name; else the one that
  * it had (its address may have moved since); else the one that goes where it is; else the one named after its host. What a
  * better rule has claimed for one is not given to another by a weaker one.
+ *
+ * <p>When two backends fit a service, none is taken. There is no mapping to write down, which would be one more thing
+ * to keep true.
  */
 final class ServerMatcher {
     // How operators dress up a service's name when they name its backend: be_redis-main, redis_main_back.

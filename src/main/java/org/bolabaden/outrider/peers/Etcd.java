@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * etcd's v3 API over its JSON gateway (etcd's documentation, "Why gRPC gateway"): leases, keys, a watch. Keys and values are
  * base64, numbers of 64 bits are strings. Confined to one event loop.
+ *
+ * <p>The gateway has all six calls that are needed, so there is no gRPC client.
  */
 final class Etcd {
     private static final ObjectMapper JSON = new ObjectMapper();

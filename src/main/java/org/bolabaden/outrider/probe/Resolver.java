@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * the old one then go on passing, and its visitors see another site. So private addresses are looked up again each second, or
  * more seldom where there are more than {@value #A_SECOND} names.
  *
+ * <p>The address that serves is kept while it passes, so that round-robin DNS moves no sessions.
+ *
  * <p>Confined to the loop's thread.
  */
 final class Resolver {

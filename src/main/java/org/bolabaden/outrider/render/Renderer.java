@@ -28,6 +28,9 @@ import org.bolabaden.outrider.observe.QuotableText;
  *
  * <p>Qute, strict: a name that does not exist is an error with its line and column, never an empty text. Nothing is
  * escaped by itself; {@code {text.haproxy}} and {@code {text.yaml}} quote. A template that runs away is an error too.
+ *
+ * <p>Qute is used without Quarkus' extension, so that commands render without starting Quarkus, and templates come from
+ * the disk in the native executable too.
  */
 public final class Renderer {
     /** What a built-in template's name begins with. */

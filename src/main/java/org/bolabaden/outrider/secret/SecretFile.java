@@ -14,7 +14,11 @@ import org.bolabaden.outrider.observe.SecretsInUse;
 
 /**
  * Reads a secret, if it is one that its owner alone can exchange. Who may write a token makes it his own, so that is refused;
- * who may read it is another question (decision 17): see {@link #isExposed}. Links are followed, as container platforms lay them.
+ * who may read it is another question: see {@link #isExposed}. Links are followed, as container platforms lay them.
+ *
+ * <p>A file that others can read is used and reported, because such files are usual: secrets of Swarm and Kubernetes
+ * are 0444 and 0644, in a container where nobody else is. Refusing them would stop peers, DNS and notifications where
+ * nothing is wrong.
  */
 public final class SecretFile {
     private static final Set<PosixFilePermission> WRITERS =

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * stopping. A thread of its own; what it cannot deliver is told once, and changes nothing else.
  *
  * <p>It is said by {@code systemd-notify}: Java has no datagram sockets of the Unix kind. The unit needs
- * {@code NotifyAccess=all} for that, see decision 16.
+ * {@code NotifyAccess=all} for that, and it costs a process of 5 ms every 15 s. The other ways are worse: not every
+ * native-image has the foreign function interface to call libc, and Netty's native transport unpacks a library at run time.
  */
 public final class SystemdNotify implements AutoCloseable {
     private static final String PROGRAM = "systemd-notify";

@@ -12,7 +12,12 @@ import java.util.Objects;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.TraefikVersion;
 
-/** What the dynamic configuration of Traefik may have, read from the table {@code traefik/keys.yaml}, which explains itself. */
+/**
+ * What the dynamic configuration of Traefik may have, read from the table {@code traefik/keys.yaml}, which explains itself.
+ *
+ * <p>Tests compare this description with Traefik's schema and with a real Traefik. A JSON Schema library would be
+ * larger than the description.
+ */
 final class DynamicShapes {
     private static final String TABLE = "/traefik/keys.yaml";
     private static final String SINCE = "since ";

@@ -29,8 +29,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The manual is short, its links lead somewhere, and Outrider takes the files that it shows. */
 class ManualTest {
-    // 180, and twenty for discovery, sites, history and the services outside.
-    private static final int MOST_KILOBYTES = 200;
+    private static final int MOST_KILOBYTES = 180;
 
     private static final Map<String, JsonNode> SCHEMAS =
             SchemaPrinter.NAMES.stream().collect(Collectors.toMap(file -> file, ManualTest::schemaOf));

@@ -6,7 +6,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
-/** Numbers and names as DNS messages have them (RFC 1035); names in lower case and without their last dot. */
+/**
+ * Numbers and names as DNS messages have them (RFC 1035); names in lower case and without their last dot.
+ *
+ * <p>dnsjava is not used: by being on the class path it replaces the resolver of the whole process.
+ */
 final class Wire {
     private static final int LONGEST_NAME = 255;
     private static final int POINTER = 0xc0;

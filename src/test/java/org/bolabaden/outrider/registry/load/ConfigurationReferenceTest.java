@@ -21,7 +21,7 @@ class ConfigurationReferenceTest {
     void theReferencePageSaysWhatTheSchemasSay() throws IOException {
         StringBuilder generated = new StringBuilder();
         for (String name : SchemaPrinter.NAMES) {
-            generated.append(ReferenceTables.of(
+            generated.append(KeyReference.of(
                     name + ".yaml",
                     new ObjectMapper().readTree(SchemaPrinter.of(name).orElseThrow())));
         }
