@@ -80,12 +80,16 @@ public record MappingSchema<T>(
     }
 
     private void refuseUnknown(Yaml.Scalar key, DecodeContext where) {
-        List<String> names = keys.stream().map(Key::name).toList();
+        for (Key<?> known : keys) {
+            if (known.name().equals(key.text())) {
+                return;
+            }
+        }
         // As in Compose files: what stands there is for anchors, and for other programs.
-        boolean extension = where.path().isEmpty() && key.text().startsWith("x-");
-        if (extension || names.contains(key.text())) {
+        if (where.path().isEmpty() && key.text().startsWith("x-")) {
             return;
         }
+        List<String> names = keys.stream().map(Key::name).toList();
         String reason = refused.get(key.text());
         if (reason != null) {
             where.error(key.place(), "'" + key.text() + "' " + reason);

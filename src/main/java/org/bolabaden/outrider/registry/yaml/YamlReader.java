@@ -3,11 +3,10 @@ package org.bolabaden.outrider.registry.yaml;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.observe.SavedText;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.schema.JsonSchema;
 
 /**
  * Reads one YAML document into a {@link Yaml} tree. Whatever the bytes are, the outcome is a tree or at least one
@@ -16,8 +15,8 @@ import org.snakeyaml.engine.v2.nodes.Node;
  * @param keys whether a word is a key that our files have: a message may repeat it
  */
 public record YamlReader(Problems problems, Predicate<String> keys) {
-    private static final int SMALLEST_BUFFER = 1_024;
-    private static final int MOST_BUFFERS = 32;
+    /** More than the largest registry has with a line for each backend. */
+    private static final int MOST_VALUES = 200_000;
 
     /** The document; empty when it was told why there is none, or when the file has no value at all. */
     public Optional<Yaml> read(SourceFile file) {
@@ -39,31 +38,19 @@ public record YamlReader(Problems problems, Predicate<String> keys) {
     }
 
     private Optional<Yaml> parse(SourceFile file, String text) {
-        LoadSettings settings = LoadSettings.builder()
-                .setLabel(file.path().toString())
-                .setCodePointLimit(SourceFile.LARGEST)
-
-                // The library copies all of a line anew for each buffer that it reads of it.
-                .setBufferSize(Math.max(SMALLEST_BUFFER, text.length() / MOST_BUFFERS))
-                .setAllowNonScalarKeys(true)
-                // Our own budget counts values: the library's default refuses one check shared by 51 services.
-                .setMaxAliasesForCollections(Integer.MAX_VALUE)
-                .build();
+        // What is wrong in a file that turns out to be no YAML is not worth telling.
+        Problems inValues = new Problems();
         try {
-            BoundedComposer documents = new BoundedComposer(settings, text);
-            if (!documents.hasNext()) {
+            Optional<Yaml> root = new YamlComposer<>(
+                            text, new JsonSchema(), MOST_VALUES, new TreeBuilder(file.path(), inValues))
+                    .document();
+            if (root.isEmpty()) {
                 problems.add(SourcePosition.startOf(file.path()), "the file is empty, expected a mapping");
-                return Optional.empty();
             }
-            Node root = documents.next();
-            if (documents.hasNext()) {
-                SourcePosition second = place(file, documents.next().getStartMark());
-                problems.add(second, "a second document begins, expected one document in a file");
-                return Optional.empty();
-            }
-            return new TreeBuilder(file.path(), problems).build(root);
-        } catch (BoundedComposer.TooManyValuesException many) {
-            problems.add(place(file, many.getProblemMark()), many.getProblem());
+            problems.addAll(inValues);
+            return root.filter(tree -> !(tree instanceof Yaml.Refused));
+        } catch (YamlComposer.RefusedException refused) {
+            problems.add(place(file, refused.getProblemMark()), refused.getProblem());
         } catch (MarkedYamlEngineException malformed) {
             SourcePosition where = place(file, malformed.getProblemMark().or(malformed::getContextMark));
             String remedy = new BrokenYaml(
