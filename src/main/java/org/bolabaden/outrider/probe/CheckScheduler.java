@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.bolabaden.outrider.probe.FailureReason.Kind;
 import org.bolabaden.outrider.probe.ProbeResult.Timings;
@@ -27,8 +26,7 @@ final class CheckScheduler {
     private final ConcurrencyLimit sockets;
     private final ConcurrencyLimit processes = new ConcurrencyLimit(CommandCheck.MOST);
     private final ProbeLoop host;
-    private final Resolver resolver;
-    private final ProxiedNames proxied;
+    private final CheckNames names;
     private final ResultDispatcher reports;
     private final ResourceLimits limits;
     private final Commands commands;
@@ -48,8 +46,7 @@ final class CheckScheduler {
             ResourceLimits limits) {
         this.sockets = new ConcurrencyLimit(maxConcurrent);
         this.host = host;
-        this.resolver = resolver;
-        this.proxied = proxied;
+        this.names = new CheckNames(resolver, proxied, deadlines, host::now, this);
         this.reports = reports;
         this.limits = limits;
         this.commands = commands;
@@ -93,7 +90,7 @@ final class CheckScheduler {
             if (target == null) {
                 break;
             }
-            begin(target, now);
+            names.find(target, now);
         }
         for (int opened = 0; opened < BURST; opened++) {
             ScheduledCheck target = sockets.next(now);
@@ -229,64 +226,8 @@ final class CheckScheduler {
         roster.targets().forEach(this::abort);
     }
 
-    private void begin(ScheduledCheck target, long now) {
-        target.startedNanos = now;
-        target.dnsNanos = 0;
-        Optional<Resolver.Answer> known = proxied.find(target, now);
-        if (known.isPresent() && known.get() instanceof Resolver.Answer.Pending pending) {
-            await(target, pending.lookup(), now, then -> begin(target, then));
-        } else if (known.isPresent()
-                && known.get() instanceof Resolver.Answer.Failed failed
-                && failed.word().equals(Resolver.LOOPBACK)) {
-            unresolved(target, failed.word(), now);
-        } else {
-            look(target, now);
-        }
-    }
-
-    private void look(ScheduledCheck target, long now) {
-        if (target.plan.literal.isPresent()) {
-            arrived(target, now);
-            return;
-        }
-        String checked = target.plan.address.host();
-        switch (resolver.find(checked, now)) {
-            case Resolver.Answer.Pending pending ->
-                await(target, pending.lookup(), now, then -> answered(target, resolver.find(checked, then), then));
-            case Resolver.Answer known -> answered(target, known, now);
-        }
-    }
-
-    private void await(ScheduledCheck target, Resolver.Lookup lookup, long now, LongConsumer next) {
-        PendingLookup wait = new PendingLookup(
-                target,
-                lookup,
-                deadlines,
-                late -> unresolved(late, lookup.begun() ? "timeout" : Resolver.NOT_ASKED, host.now()),
-                now);
-        target.underWay = wait;
-        deadlines.schedule(wait, now + target.plan.timeoutNanos);
-        lookup.whenDone(() -> {
-            if (target.underWay != wait) {
-                return;
-            }
-            target.underWay = null;
-            deadlines.remove(wait);
-            long then = host.now();
-            target.dnsNanos = wait.nanos(then);
-            next.accept(then);
-        });
-    }
-
-    private void answered(ScheduledCheck target, Resolver.Answer answer, long now) {
-        switch (answer) {
-            case Resolver.Answer.Found found -> resolved(target, found.addresses(), now);
-            case Resolver.Answer.Failed failed -> unresolved(target, failed.word(), now);
-            case Resolver.Answer.Pending pending -> unresolved(target, "failed", now);
-        }
-    }
-
-    private void resolved(ScheduledCheck target, List<InetAddress> addresses, long now) {
+    /** Its name has these addresses. */
+    void resolved(ScheduledCheck target, List<InetAddress> addresses, long now) {
         if (addresses.size() > 1) {
             start(CombinedCheck.ofAddresses(target, addresses), now);
         } else {
@@ -310,12 +251,13 @@ final class CheckScheduler {
             if (member.address().isPresent()) {
                 arrived(member, now);
             } else {
-                begin(member, now);
+                names.find(member, now);
             }
         }
     }
 
-    private void arrived(ScheduledCheck target, long now) {
+    /** It knows where to connect to. */
+    void arrived(ScheduledCheck target, long now) {
         if (!target.plan.parts.isEmpty()) {
             start(CombinedCheck.ofParts(target), now);
         } else if (target.plan.runsCommand()) {
@@ -325,7 +267,8 @@ final class CheckScheduler {
         }
     }
 
-    private void unresolved(ScheduledCheck target, String word, long now) {
+    /** Its name has no address, for the reason that the word of the {@link Resolver} says. */
+    void unresolved(ScheduledCheck target, String word, long now) {
         target.underWay = null;
         if (word.equals(Resolver.NOT_ASKED)) {
             putOff(target, "cannot look up " + target.plan.address.host());
@@ -390,7 +333,7 @@ final class CheckScheduler {
     private void report(ScheduledCheck target, ProbeResult result) {
         target.underWay = null;
         if (!result.passed()) {
-            resolver.refreshSoon(target.plan.address.host());
+            names.resolver().refreshSoon(target.plan.address.host());
         }
         CombinedCheck round = target.partOf;
         if (round != null) {

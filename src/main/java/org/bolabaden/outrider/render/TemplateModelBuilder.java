@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.render;
 
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,10 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.bolabaden.outrider.observe.Version;
 import org.bolabaden.outrider.plan.Plan;
-import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HostName;
@@ -33,9 +30,6 @@ import org.bolabaden.outrider.registry.TraefikVersion;
 public final class TemplateModelBuilder {
     private static final TraefikVersion STRATEGIES = new TraefikVersion(3, 4, 0);
     private static final TraefikVersion PASSIVE_CHECKS = new TraefikVersion(3, 6, 0);
-    // Where nobody is (RFC 5737): a pool must have a server, and Traefik asks one that is down when it has no other.
-    private static final String NOWHERE = "192.0.2.1";
-
     private final NodeSettings settings;
     private final TraefikRouters routers;
     private final Set<String> claimedHosts = new HashSet<>();
@@ -199,11 +193,9 @@ public final class TemplateModelBuilder {
                 ? directHost(service)
                 : "";
         List<TemplateModel.Server> servers = plan.servers().stream()
-                .map(server -> server(server, localFirst))
+                .map(server -> ServerModels.server(server, localFirst))
                 .toList();
-        List<TemplateModel.Pool> pools = primary
-                ? List.of(primary(servers))
-                : service.site().sticky() ? List.of(pool(TemplateModel.Pool.ALL, servers)) : pools(servers);
+        List<TemplateModel.Pool> pools = ServerModels.pools(service, servers);
         SiteModel site = SiteModel.of(service, settings, logins);
         return new TemplateModel.Service(
                 service.name().value(),
@@ -276,80 +268,6 @@ public final class TemplateModelBuilder {
                 open && (!site.claims().isEmpty() || rules.sharesAHost(service))
                         ? ServiceRouter.of(service, site, own, rules, settings.traefik())
                         : List.of());
-    }
-
-    /** The pools that have servers, the one to ask first in front. */
-    private static List<TemplateModel.Pool> pools(List<TemplateModel.Server> servers) {
-        TemplateModel.Pool local = pool(
-                "local", servers.stream().filter(TemplateModel.Server::local).toList());
-        TemplateModel.Pool peers =
-                pool("peers", servers.stream().filter(server -> !server.local()).toList());
-        if (local.servers().isEmpty() || peers.servers().isEmpty()) {
-            return List.of(local.servers().isEmpty() ? peers : local);
-        }
-        return local.up() || !peers.up() ? List.of(local, peers) : List.of(peers, local);
-    }
-
-    /** Whoever is not ready must get nothing, so this one may be empty. */
-    private static TemplateModel.Pool primary(List<TemplateModel.Server> servers) {
-        List<TemplateModel.Server> ready =
-                servers.stream().filter(TemplateModel.Server::up).toList();
-        return new TemplateModel.Pool("primary", !ready.isEmpty(), ready);
-    }
-
-    private static TemplateModel.Pool pool(String name, List<TemplateModel.Server> servers) {
-        List<TemplateModel.Server> up = servers.stream()
-                .filter(server -> server.up() && server.weight() > 0)
-                .toList();
-        if (!up.isEmpty()) {
-            return new TemplateModel.Pool(name, true, up);
-        }
-        List<TemplateModel.Server> sharing =
-                servers.stream().filter(server -> server.fullWeight() > 0).toList();
-        return new TemplateModel.Pool(name, false, sharing.isEmpty() ? servers : sharing);
-    }
-
-    private static TemplateModel.Server server(ServerPlan plan, boolean localFirst) {
-        Backend backend = plan.backend();
-        boolean forbidden = plan.caveats().contains(Caveat.FORBIDDEN);
-        String host = forbidden ? NOWHERE : backend.address().host();
-        String address = forbidden
-                ? NOWHERE
-                : plan.address().map(TemplateModelBuilder::literal).orElse(host);
-        return new TemplateModel.Server(
-                backend.id().serverName(),
-                host,
-                address,
-                HostName.isAddress(address),
-                address.indexOf(':') >= 0,
-                backend.address().port(),
-                backend.node().value(),
-                backend.local(),
-                localFirst && !backend.local(),
-                plan.admin() == ServerPlan.Admin.READY,
-                plan.caveats().contains(Caveat.HELD),
-                plan.admin().word(),
-                plan.admin() == ServerPlan.Admin.READY ? plan.weight().value() : 0,
-                backend.weight().value(),
-                backend.url()
-                        .map(url -> forbidden ? url.getScheme() + "://" + NOWHERE : url.toString())
-                        .orElse(""),
-                backend.tls(),
-                backend.tls()
-                        ? backend.upstreamTls()
-                                .serverName()
-                                .orElse((backend.url().isPresent()
-                                                ? backend.id().endpoint()
-                                                : backend.address())
-                                        .host())
-                        : "",
-                plan.reason());
-    }
-
-    private static String literal(InetAddress address) {
-        String text = address.getHostAddress();
-        int scope = text.indexOf('%');
-        return scope < 0 ? text : text.substring(0, scope);
     }
 
     private static boolean has(ServicePlan plan, Caveat caveat) {

@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.render;
+
+import java.net.InetAddress;
+import java.util.List;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServerPlan.Caveat;
+import org.bolabaden.outrider.registry.Backend;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.Service;
+
+/** The servers of a service and their pools, as templates see them. */
+final class ServerModels {
+    // Where nobody is (RFC 5737): a pool must have a server, and Traefik asks one that is down when it has no other.
+    private static final String NOWHERE = "192.0.2.1";
+
+    private ServerModels() {}
+
+    /** The pools that have servers, the one to ask first in front. */
+    static List<TemplateModel.Pool> pools(Service service, List<TemplateModel.Server> servers) {
+        if (service.primary().isPresent()) {
+            return List.of(primary(servers));
+        }
+        if (service.site().sticky()) {
+            return List.of(pool(TemplateModel.Pool.ALL, servers));
+        }
+        TemplateModel.Pool local = pool(
+                "local", servers.stream().filter(TemplateModel.Server::local).toList());
+        TemplateModel.Pool peers =
+                pool("peers", servers.stream().filter(server -> !server.local()).toList());
+        if (local.servers().isEmpty() || peers.servers().isEmpty()) {
+            return List.of(local.servers().isEmpty() ? peers : local);
+        }
+        return local.up() || !peers.up() ? List.of(local, peers) : List.of(peers, local);
+    }
+
+    /** Whoever is not ready must get nothing, so this one may be empty. */
+    private static TemplateModel.Pool primary(List<TemplateModel.Server> servers) {
+        List<TemplateModel.Server> ready =
+                servers.stream().filter(TemplateModel.Server::up).toList();
+        return new TemplateModel.Pool("primary", !ready.isEmpty(), ready);
+    }
+
+    private static TemplateModel.Pool pool(String name, List<TemplateModel.Server> servers) {
+        List<TemplateModel.Server> up = servers.stream()
+                .filter(server -> server.up() && server.weight() > 0)
+                .toList();
+        if (!up.isEmpty()) {
+            return new TemplateModel.Pool(name, true, up);
+        }
+        List<TemplateModel.Server> sharing =
+                servers.stream().filter(server -> server.fullWeight() > 0).toList();
+        return new TemplateModel.Pool(name, false, sharing.isEmpty() ? servers : sharing);
+    }
+
+    static TemplateModel.Server server(ServerPlan plan, boolean localFirst) {
+        Backend backend = plan.backend();
+        boolean forbidden = plan.caveats().contains(Caveat.FORBIDDEN);
+        String host = forbidden ? NOWHERE : backend.address().host();
+        String address =
+                forbidden ? NOWHERE : plan.address().map(ServerModels::literal).orElse(host);
+        return new TemplateModel.Server(
+                backend.id().serverName(),
+                host,
+                address,
+                HostName.isAddress(address),
+                address.indexOf(':') >= 0,
+                backend.address().port(),
+                backend.node().value(),
+                backend.local(),
+                localFirst && !backend.local(),
+                plan.admin() == ServerPlan.Admin.READY,
+                plan.caveats().contains(Caveat.HELD),
+                plan.admin().word(),
+                plan.admin() == ServerPlan.Admin.READY ? plan.weight().value() : 0,
+                backend.weight().value(),
+                backend.url()
+                        .map(url -> forbidden ? url.getScheme() + "://" + NOWHERE : url.toString())
+                        .orElse(""),
+                backend.tls(),
+                backend.tls()
+                        ? backend.upstreamTls()
+                                .serverName()
+                                .orElse((backend.url().isPresent()
+                                                ? backend.id().endpoint()
+                                                : backend.address())
+                                        .host())
+                        : "",
+                plan.reason());
+    }
+
+    private static String literal(InetAddress address) {
+        String text = address.getHostAddress();
+        int scope = text.indexOf('%');
+        return scope < 0 ? text : text.substring(0, scope);
+    }
+}
