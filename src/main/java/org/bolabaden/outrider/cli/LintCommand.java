@@ -65,9 +65,10 @@ final class LintCommand extends JsonCommand {
         ConfigurationDirectory files = Files.isRegularFile(where)
                 ? ConfigurationDirectory.ofFile(where, System.getenv())
                 : new ConfigurationDirectory(where, System.getenv());
-        List<ConfigurationError> errors = new ArrayList<>(files.lint());
+        List<Registry> read = new ArrayList<>();
+        List<ConfigurationError> errors = new ArrayList<>(files.lint(read::add));
         if (errors.isEmpty()) {
-            errors.addAll(outputs(where, files));
+            errors.addAll(outputs(where, files, read.stream().findFirst()));
         }
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         errors.forEach(error -> rows.addObject()
@@ -85,9 +86,10 @@ final class LintCommand extends JsonCommand {
     }
 
     /** What is wrong with the files that would be rendered, as far as this machine can tell. */
-    private List<ConfigurationError> outputs(Path where, ConfigurationDirectory files) throws Exception {
+    private List<ConfigurationError> outputs(Path where, ConfigurationDirectory files, Optional<Registry> fetched)
+            throws Exception {
         NodeSettings settings = files.settings();
-        if (!files.isFetched(settings)) {
+        if (fetched.isEmpty()) {
             warn(List.of("the registry is not checked: no commit was fetched yet, 'outrider run' does that"));
             warn(OpenToOthers.lines(where, files, settings, Registry.EMPTY));
             return List.of();
@@ -97,7 +99,7 @@ final class LintCommand extends JsonCommand {
                 .toList();
         MissingPrograms.of(settings.templates(), System.getenv().getOrDefault("PATH", ""))
                 .forEach(terminal()::remark);
-        Registry registry = files.registry(settings);
+        Registry registry = fetched.get();
         warn(
                 OfflinePlan.shrunk(settings, registry, new RegistryHistory(files, settings.stateDir(), event -> {}))
                         .stream()

@@ -39,15 +39,23 @@ public final class HostName {
     }
 
     private static boolean isIpv4(String digitsAndDots) {
-        String[] parts = digitsAndDots.split("\\.", -1);
-        for (String part : parts) {
-            if (part.isEmpty()
-                    || part.length() > 3
-                    || (part.length() == 3 && (part.startsWith("0") || part.compareTo("255") > 0))) {
+        int parts = 0;
+        int begin = 0;
+        int value = 0;
+        for (int at = 0; at <= digitsAndDots.length(); at++) {
+            if (at < digitsAndDots.length() && digitsAndDots.charAt(at) != '.') {
+                value = 10 * value + digitsAndDots.charAt(at) - '0';
+                continue;
+            }
+            int digits = at - begin;
+            if (digits == 0 || digits > 3 || value > 255 || (digits == 3 && value < 100)) {
                 return false;
             }
+            parts++;
+            begin = at + 1;
+            value = 0;
         }
-        return parts.length == 4;
+        return parts == 4;
     }
 
     private static boolean isName(String host) {

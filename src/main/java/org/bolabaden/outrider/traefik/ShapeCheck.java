@@ -2,6 +2,7 @@ package org.bolabaden.outrider.traefik;
 
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.observe.QuotableText;
 import org.bolabaden.outrider.registry.TraefikVersion;
@@ -12,7 +13,7 @@ import org.bolabaden.outrider.traefik.Value.Table;
 
 /**
  * Compares a value with its shape. What it tells makes Traefik drop the whole provider, or is read as something other
- * than what is written.
+ * than what is written. The path of a value is put into words only when there is something to tell.
  */
 record ShapeCheck(TraefikVersion version, FileFindings findings) {
     private static final Pattern WHOLE = Pattern.compile("[-+]?[0-9]{1,19}");
@@ -30,12 +31,12 @@ record ShapeCheck(TraefikVersion version, FileFindings findings) {
         ShapeCheck check = new ShapeCheck(version, findings);
         file.entries().forEach((key, entry) -> {
             if (!key.startsWith(EXTENSION)) {
-                check.key(DynamicShapes.FILE, "", key, entry);
+                check.key(DynamicShapes.FILE, () -> "", key, entry);
             }
         });
     }
 
-    private void check(Shape shape, String path, int line, Value value) {
+    private void check(Shape shape, Supplier<String> path, int line, Value value) {
         switch (shape) {
             case Shape.Mapping mapping -> mapping(mapping, path, line, value);
             case Shape.Named named -> named(named, path, line, value);
@@ -46,12 +47,12 @@ record ShapeCheck(TraefikVersion version, FileFindings findings) {
         }
     }
 
-    private void mapping(Shape.Mapping shape, String path, int line, Value value) {
+    private void mapping(Shape.Mapping shape, Supplier<String> path, int line, Value value) {
         switch (value) {
             case Nothing nothing -> {}
             case Table table
             when table.entries().isEmpty() && !shape.mayBeEmpty() ->
-                findings.add(line, path + " is empty: leave it out, Traefik refuses the file for it");
+                findings.add(line, path.get() + " is empty: leave it out, Traefik refuses the file for it");
             case Table table -> table.entries().forEach((key, entry) -> key(shape, path, key, entry));
             case Scalar scalar when shape.mayBeEmpty() && TRUTHS.contains(scalar.text()) -> {}
             case Scalar scalar -> misfit(line, path, scalar, "a mapping");
@@ -59,17 +60,17 @@ record ShapeCheck(TraefikVersion version, FileFindings findings) {
         }
     }
 
-    private void key(Shape.Mapping shape, String path, String key, Value.Entry entry) {
-        String full = path.isEmpty() ? key : path + "." + key;
+    private void key(Shape.Mapping shape, Supplier<String> path, String key, Value.Entry entry) {
+        Supplier<String> full = () -> path.get().isEmpty() ? key : path.get() + "." + key;
         Shape expected = shape.keys().get(key.toLowerCase(Locale.ROOT));
 
         if (expected == null) {
-            findings.add(entry.line(), unknown(path, key));
+            findings.add(entry.line(), unknown(path.get(), key));
         } else if (expected instanceof Shape.Since since && !version.isAtLeast(since.release())) {
             findings.add(
                     entry.line(),
-                    unknown(path, key) + ": Traefik has it since " + since.release() + ", and the one beside us is "
-                            + version);
+                    unknown(path.get(), key) + ": Traefik has it since " + since.release()
+                            + ", and the one beside us is " + version);
         } else {
             check(expected, full, entry.line(), entry.value());
         }
@@ -80,33 +81,37 @@ record ShapeCheck(TraefikVersion version, FileFindings findings) {
                 + (path.isEmpty() ? "" : " in " + path);
     }
 
-    private void named(Shape.Named shape, String path, int line, Value value) {
+    private void named(Shape.Named shape, Supplier<String> path, int line, Value value) {
         switch (value) {
             case Nothing nothing -> {}
             case Table table
             when table.entries().isEmpty() ->
-                findings.add(line, path + " is empty: leave it out, Traefik refuses the file for it");
+                findings.add(line, path.get() + " is empty: leave it out, Traefik refuses the file for it");
             case Table table ->
                 table.entries()
-                        .forEach((name, entry) ->
-                                each(shape.each(), path + "." + QuotableText.part(name), entry.line(), entry.value()));
+                        .forEach((name, entry) -> each(
+                                shape.each(),
+                                () -> path.get() + "." + QuotableText.part(name),
+                                entry.line(),
+                                entry.value()));
             case Scalar scalar -> misfit(line, path, scalar, "a mapping from names");
             case Items items -> misfit(line, path, items, "a mapping from names");
         }
     }
 
     /** One that has a name may be without any key as far as the file's shape goes. */
-    private void each(Shape shape, String path, int line, Value value) {
+    private void each(Shape shape, Supplier<String> path, int line, Value value) {
         check(shape instanceof Shape.Mapping mapping ? mapping.orEmpty() : shape, path, line, value);
     }
 
-    private void many(Shape.Many shape, String path, int line, Value value) {
+    private void many(Shape.Many shape, Supplier<String> path, int line, Value value) {
         switch (value) {
             case Nothing nothing -> {}
             case Items items -> {
                 for (int i = 0; i < items.values().size(); i++) {
                     Value item = items.values().get(i);
-                    String which = path + "[" + i + "]";
+                    int index = i;
+                    Supplier<String> which = () -> path.get() + "[" + index + "]";
                     if (item instanceof Table) {
                         each(shape.each(), which, item.line(), item);
                     } else {
@@ -119,7 +124,7 @@ record ShapeCheck(TraefikVersion version, FileFindings findings) {
         }
     }
 
-    private void plain(Shape.Plain shape, String path, int line, Value value) {
+    private void plain(Shape.Plain shape, Supplier<String> path, int line, Value value) {
         switch (value) {
             case Nothing nothing -> {}
             case Scalar scalar when fits(shape, scalar.text()) -> {}
@@ -145,7 +150,7 @@ record ShapeCheck(TraefikVersion version, FileFindings findings) {
         };
     }
 
-    private void misfit(int line, String path, Value value, String expected) {
-        findings.add(line, path + " is " + value.shown() + ", expected " + expected);
+    private void misfit(int line, Supplier<String> path, Value value, String expected) {
+        findings.add(line, path.get() + " is " + value.shown() + ", expected " + expected);
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.bolabaden.outrider.files.DirectoryListing;
 import org.bolabaden.outrider.registry.DistributionSettings;
 import org.bolabaden.outrider.registry.NodeSettings;
@@ -137,22 +138,25 @@ public final class ConfigurationDirectory {
 
     /** Every mistake of every file, sorted by file, line and column; empty when all is well. */
     public List<ConfigurationError> lint() {
+        return lint(any -> {});
+    }
+
+    /**
+     * The same.
+     *
+     * @param found is given the registry, if there is one and all is well
+     */
+    public List<ConfigurationError> lint(Consumer<Registry> found) {
         Problems problems = new Problems();
         NodeSettings settings = settings(problems);
         Optional<DistributionSettings> distribution = distribution(problems);
         if (source(settings, distribution).isThere()) {
-            registry(settings, problems, problems);
+            Registry registry = registry(settings, problems, problems).registry();
+            if (problems.none()) {
+                found.accept(registry);
+            }
         }
         return problems.sorted();
-    }
-
-    /**
-     * Whether there is a registry to read: false only while distribution.yaml has it pulled and nothing was fetched yet.
-     *
-     * @throws ConfigurationException with every mistake of distribution.yaml
-     */
-    public boolean isFetched(NodeSettings settings) throws ConfigurationException {
-        return source(settings, distribution()).isThere();
     }
 
     /** What Syncthing set aside where the last load looked, because two nodes changed the same file. */

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.registry.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +70,7 @@ class PulledRegistryTest {
     @Test
     void beforeTheFirstFetchThereIsNothingToJudge() throws Exception {
         assertThat(files.lint()).isEmpty();
-        assertThat(files.read().isFetched(files.read().settings())).isFalse();
+        files.read().lint(registry -> fail("there is no registry yet, found " + registry));
     }
 
     @Test
