@@ -4,23 +4,28 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.NodeSettings.Template;
 
-/** Spares the comparison of every ten seconds its rendering, while the model is the same. For one thread. */
+/**
+ * Renders the outputs, and no more of a built-in template than has changed: nothing while the model is the same, as it mostly is
+ * at the comparison of every ten seconds, and else the services that differ. For one thread.
+ */
 final class LastRenderings {
     private final Renderer renderer;
-    private final Map<NodeSettings.Template, Last> last = new HashMap<>();
+    private final Map<Template, Last> last = new HashMap<>();
+    private final Map<Template, Texts> texts = new HashMap<>();
 
     /** Without the text, which the file has. */
     private record Last(TemplateModel model, String fingerprint, String structure) {}
+
+    private record Texts(ServiceTexts whole, ServiceTexts structure) {}
 
     LastRenderings(Renderer renderer) {
         this.renderer = renderer;
     }
 
     /** A user's template is rendered each time: it may have been edited, and so may what it includes. */
-    RenderedOutput of(
-            NodeSettings.Template template, TemplateModel model, OutputRecord record, Optional<FileContent> file)
+    RenderedOutput of(Template template, TemplateModel model, OutputRecord record, Optional<FileContent> file)
             throws TemplateException {
         Last before = last.get(template);
         if (before != null
@@ -29,14 +34,40 @@ final class LastRenderings {
                 && before.model.equals(model)) {
             return new RenderedOutput(template, file.get().text(), before.fingerprint, before.structure);
         }
-        RenderedOutput rendered = RenderedOutput.of(renderer, template, model, record);
-        if (template.input().startsWith(Renderer.BUILTIN)) {
+        RenderedOutput rendered = render(template, model, record);
+        if (CandidateChecks.builtin(template)) {
             last.put(template, new Last(model, rendered.fingerprint(), rendered.structure()));
         }
         return rendered;
     }
 
-    void retain(List<NodeSettings.Template> templates) {
+    private RenderedOutput render(Template template, TemplateModel model, OutputRecord record)
+            throws TemplateException {
+        Texts kept = texts.computeIfAbsent(template, first -> new Texts(new ServiceTexts(), new ServiceTexts()));
+        String text = renderer.render(template.input(), model, kept.whole());
+        String fingerprint = FileContent.of(text).fingerprint();
+        boolean asBefore = record.written().equals(Optional.of(fingerprint));
+        Optional<String> known = asBefore ? record.structure() : Optional.empty();
+        String structure =
+                known.or(() -> structure(template, model, kept.structure())).orElse(fingerprint);
+        return new RenderedOutput(template, text, fingerprint, structure);
+    }
+
+    /** Empty: a user's template leans on servers that the structure leaves out, so that every change counts as one of it. */
+    private Optional<String> structure(Template template, TemplateModel model, ServiceTexts kept) {
+        try {
+            // No reload hangs on that of Traefik's file, only the history and an event: not worth a second rendering.
+            String shape = Proxy.of(template) == Proxy.TRAEFIK && CandidateChecks.builtin(template)
+                    ? Integer.toString(model.structure().hashCode())
+                    : renderer.render(template.input(), model.structure(), kept);
+            return Optional.of(FileContent.of(shape).fingerprint());
+        } catch (TemplateException needsStates) {
+            return Optional.empty();
+        }
+    }
+
+    void retain(List<Template> templates) {
         last.keySet().retainAll(templates);
+        texts.keySet().retainAll(templates);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
@@ -25,20 +26,24 @@ import org.jspecify.annotations.Nullable;
  * Qute's {@code {#for}} and {@code {#each}}, within a {@link RenderBudget}. Qute's own one reserves a list as long as the number
  * that it counts to, and keeps every round's nodes to the end.
  *
+ * @param kept what the last rendering made of each service; empty: nothing is kept
  * @param alias what an element is called
  * @param otherwise the block of {@code {#else}}; null: none
  */
 record LoopSection(
         RenderBudget budget,
+        Optional<ServiceTexts> kept,
         String alias,
         Expression iterable,
         @Nullable SectionBlock otherwise,
-        Origin origin) implements SectionHelper {
+        Origin origin)
+        implements SectionHelper {
 
     /** The section there, with what Qute has read of it. */
-    static LoopSection of(RenderBudget budget, SectionInitContext context) {
+    static LoopSection of(RenderBudget budget, Optional<ServiceTexts> kept, SectionInitContext context) {
         return new LoopSection(
                 budget,
+                kept,
                 context.getParameterOrDefault("alias", "it"),
                 context.getExpression("iterable"),
                 context.getBlock("else"),
@@ -60,10 +65,21 @@ record LoopSection(
         for (int index = 0; elements.hasNext(); index++) {
             budget.step(origin);
             Element element = new Element(alias, elements.next(), index, elements.hasNext());
-            text.add(
-                    RenderBudget.now(context.execute(context.resolutionContext().createChild(element, null))));
+            if (kept.isPresent() && element.value() instanceof TemplateModel.Service service) {
+                text.append(kept.get().of(origin.getLine(), service, () -> {
+                    StringBuilder own = new StringBuilder();
+                    round(context, element).process(own::append);
+                    return own.toString();
+                }));
+            } else {
+                text.add(round(context, element));
+            }
         }
         return text;
+    }
+
+    private static ResultNode round(SectionResolutionContext context, Element element) {
+        return RenderBudget.now(context.execute(context.resolutionContext().createChild(element, null)));
     }
 
     private Iterator<?> elements(Object over) {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -58,13 +59,30 @@ public final class Renderer {
      * @throws TemplateException when the template cannot be read, parsed or filled in, or takes more than 10 s or 16 MiB
      */
     public String render(String input, TemplateModel model) throws TemplateException {
+        return render(input, model, Optional.empty());
+    }
+
+    /** The same; a built-in template takes from its last rendering what is still true. */
+    String render(String input, TemplateModel model, ServiceTexts kept) throws TemplateException {
+        if (!input.startsWith(BUILTIN)) {
+            return render(input, model);
+        }
+        kept.begin(model);
+        try {
+            return render(input, model, Optional.of(kept));
+        } finally {
+            kept.end();
+        }
+    }
+
+    private String render(String input, TemplateModel model, Optional<ServiceTexts> kept) throws TemplateException {
         String source = source(input);
         TemplateFiles files = new TemplateFiles(input);
         MissingNames misses = new MissingNames();
         RenderBudget budget = new RenderBudget(limits);
         try {
             // A template of its own engine: what one user's template defines is no other's business.
-            Template template = engine(files, misses, budget).parse(source, null, input);
+            Template template = engine(files, misses, budget, kept).parse(source, null, input);
             RenderedText text = budget.whole(template.getRootNode().getOrigin());
             RenderBudget.now(template.data(model).consume(text::append));
             return text.text();
@@ -133,10 +151,11 @@ public final class Renderer {
         }
     }
 
-    private static Engine engine(TemplateFiles files, MissingNames misses, RenderBudget budget) {
+    private static Engine engine(
+            TemplateFiles files, MissingNames misses, RenderBudget budget, Optional<ServiceTexts> kept) {
         EngineBuilder builder = Engine.builder().addDefaults();
         builder.addSectionHelper(
-                new BudgetedSection(new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, context)));
+                new BudgetedSection(new LoopSectionHelper.Factory(), context -> LoopSection.of(budget, kept, context)));
         builder.addSectionHelper(BudgetedSection.nested(new IncludeSyntax(files), budget));
         builder.addSectionHelper(BudgetedSection.nested(new EvalSectionHelper.Factory(), budget));
         builder.addLocator(files);
