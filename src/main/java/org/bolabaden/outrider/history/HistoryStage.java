@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.files.DurableDirectory;
 import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.health.Verdict;
@@ -110,11 +111,24 @@ public final class HistoryStage implements Stage {
     private Duration turn() {
         if (!begun) {
             begun = true;
+            clearUnfinished();
             // The first checks go first.
             return INTERVAL.dividedBy(2);
         }
         // A look costs as there are backends, and shall stay a small part of what their checks cost.
         return INTERVAL.multipliedBy(Math.clamp(look().backends() / BACKENDS_PER_INTERVAL, 1, MOST_INTERVALS));
+    }
+
+    /** Of a process that died while it wrote: most of these files are not written again for a long time, or never. */
+    private void clearUnfinished() {
+        writing.lock();
+        try {
+            AtomicFile.clear(directory);
+        } catch (IOException notThere) {
+            // Who writes there tells what is wrong with it.
+        } finally {
+            writing.unlock();
+        }
     }
 
     Sample look() {
