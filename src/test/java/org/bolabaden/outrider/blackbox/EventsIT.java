@@ -25,7 +25,10 @@ class EventsIT {
 
     @AfterEach
     void stop() {
-        sidecar.close();
+        // A check's command would outlive a kill, and write into the directory that is being deleted.
+        if (sidecar.isRunning()) {
+            sidecar.stop();
+        }
     }
 
     /** A backend whose checks pass and fail in turn, ten times a second. */

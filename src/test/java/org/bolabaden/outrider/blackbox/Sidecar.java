@@ -253,8 +253,10 @@ public final class Sidecar implements AutoCloseable {
 
     /** Waits until the sidecar holds this of a backend ({@code up}, {@code down}). */
     public void awaitStatus(String backend, String status) {
+        // One that is discovered is not there at once.
         await().atMost(PATIENCE)
-                .until(() -> backend(backend).path("status").asText().equals(status));
+                .untilAsserted(() ->
+                        assertThat(backend(backend).path("status").asText()).isEqualTo(status));
     }
 
     public List<JsonNode> events() {

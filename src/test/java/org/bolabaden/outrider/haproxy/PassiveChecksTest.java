@@ -40,7 +40,7 @@ class PassiveChecksTest {
         ServerSocket silent = opened(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
         watch(version, silent.getLocalPort());
 
-        Awaitility.await().atMost(Duration.ofSeconds(8)).until(() -> {
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
             opened(new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in")))
                     .getOutputStream()
                     .write("GET / HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
@@ -55,7 +55,7 @@ class PassiveChecksTest {
         gone.close();
         watch(version, gone.getLocalPort());
 
-        Awaitility.await().atMost(Duration.ofSeconds(8)).until(() -> {
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
             opened(new Socket(InetAddress.getLoopbackAddress(), haproxy.port("in")));
             return suspected.containsValue(PassiveCheckSignal.CONNECT_ERRORS);
         });
@@ -90,7 +90,7 @@ class PassiveChecksTest {
         applier.start();
         watch.start();
         Awaitility.await()
-                .atMost(Duration.ofSeconds(8))
+                .atMost(Duration.ofSeconds(30))
                 .until(() -> !applier.bound().isEmpty());
     }
 

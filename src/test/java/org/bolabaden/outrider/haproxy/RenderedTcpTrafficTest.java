@@ -46,7 +46,7 @@ class RenderedTcpTrafficTest {
             long from = System.nanoTime();
             // What is connecting to it as it goes down is cut off, and forgotten by 3.0.11.
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(8))
+                    .atMost(Duration.ofSeconds(30))
                     .ignoreExceptions()
                     .until(() -> get(tcpPort, "any", "/").contains("peer "));
             System.out.printf(

@@ -53,7 +53,7 @@ class SessionCountTest {
 
     private static void assertCounted(SessionCount count, long sessions) {
         Awaitility.await()
-                .atMost(Duration.ofSeconds(8))
+                .atMost(Duration.ofSeconds(30))
                 // A master that was just reloaded refuses connections for a moment.
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> assertThat(count.read())

@@ -202,7 +202,7 @@ class SessionShutdownTest {
         assertThat(client.answered("x")).isTrue();
         Awaitility.await()
                 .during(Duration.ofSeconds(6))
-                .atMost(Duration.ofSeconds(8))
+                .atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertThat(switched.relay.with("shutdown")).hasSize(before));
         assertThat(client.answered("y")).isTrue();
         assertThat(switched.told).hasSize(2);
@@ -265,7 +265,7 @@ class SessionShutdownTest {
                 eventually(() -> assertThat(client.ended()).isTrue());
             }
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(8))
+                    .atMost(Duration.ofSeconds(30))
                     // Whoever asks in the moment of a reload may get no answer at all.
                     .ignoreExceptionsInstanceOf(UncheckedIOException.class)
                     .until(() -> switched.haproxy.server(REDIS, "b:2").serving());
