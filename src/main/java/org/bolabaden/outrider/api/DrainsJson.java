@@ -88,8 +88,10 @@ public final class DrainsJson {
 
     static Drain drain(
             org.bolabaden.outrider.drain.Drain drain, Stages stages, Map<BackendId, SessionCount.Busy> busy) {
-        Map<BackendId, SessionCount.Busy> servers = new TreeMap<>(busy);
-        servers.keySet().retainAll(drain.target().among(stages.services()));
+        Map<BackendId, SessionCount.Busy> servers = new TreeMap<>();
+        drain.target().among(stages.services()).stream()
+                .filter(busy::containsKey)
+                .forEach(backend -> servers.put(backend, busy.get(backend)));
         Optional<Map<BackendId, SessionCount.Busy>> open = Optional.of(servers).filter(known -> !known.isEmpty());
         return new Drain(
                 drain.target().toString(),

@@ -102,12 +102,12 @@ public final class HaproxyStage implements Stage {
     }
 
     /**
-     * What each backend's server has to do at this moment.
+     * What the server of each of these has to do at this moment.
      *
      * @throws IOException when HAProxy does not answer
      */
-    public Map<BackendId, SessionCount.Busy> busy() throws IOException {
-        return sessions.read();
+    public Map<BackendId, SessionCount.Busy> busy(Set<BackendId> backends) throws IOException {
+        return sessions.read(backends);
     }
 
     /** What HAProxy counts of the traffic of that plan's services. */

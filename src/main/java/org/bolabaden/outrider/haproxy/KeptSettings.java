@@ -22,8 +22,9 @@ final class KeptSettings {
     static final String BEGIN = "# Yours: Outrider keeps these lines as they are; change them here.";
     static final String END = "# End of yours.";
 
-    private static final Pattern BLOCK = Pattern.compile(
-            "(?s)(?<=^|\\n)" + Pattern.quote(BEGIN) + "\\n(.*?)(?<=\\n)" + Pattern.quote(END) + "(?=\\n|$)");
+    // With the mark first it is searched for as a text; with the look behind first, that is tried at every character.
+    private static final Pattern BLOCK = Pattern.compile(Pattern.quote(BEGIN) + "(?<![^\\n]" + Pattern.quote(BEGIN)
+            + ")\\n((?s:.*?))(?<=\\n)" + Pattern.quote(END) + "(?=\\n|$)");
     // What answers visitors is no setting: a file with that is held.
     private static final Set<String> SERVING = Set.of("frontend", "backend", "listen");
     private static final Pattern OURS = Pattern.compile("(defaults|cache|userlist)\\s+[\"']?outrider[:-].*");

@@ -66,7 +66,8 @@ final class ProxyNames {
     /** Those that a worker runs, from its answer to {@code show stat -1 3 -1}. */
     static SortedSet<String> running(String answer) throws UnreadableReplyException {
         SortedSet<String> names = new TreeSet<>(ORDER);
-        for (TableRow row : TableRow.parse(answer, ',', "pxname", "type")) {
+        TableRow row = TableRow.before(answer, ',', "pxname", "type");
+        while (row.next()) {
             switch (row.text("type")) {
                 case "0" -> names.add("frontend " + row.text("pxname"));
                 case "1" -> names.add("backend " + row.text("pxname"));

@@ -44,8 +44,8 @@ public record ProxyStats(
     /** Reads the rows of servers and backends. */
     static List<ProxyStats> parse(String answer) throws UnreadableReplyException {
         List<ProxyStats> rows = new ArrayList<>();
-        for (TableRow row :
-                TableRow.parse(answer, ',', "pxname", "svname", "bck", "stot", "type", "status", "weight")) {
+        TableRow row = TableRow.before(answer, ',', "pxname", "svname", "bck", "stot", "type", "status", "weight");
+        while (row.next()) {
             long type = row.number("type");
             boolean named = ServerRef.isName(row.text("pxname")) && ServerRef.isName(row.text("svname"));
             if (named && (type == BACKEND_ROW || type == SERVER_ROW)) {
@@ -54,7 +54,7 @@ public record ProxyStats(
                         row.text("svname"),
                         type == BACKEND_ROW,
                         row.text("check_status"),
-                        said(row),
+                        row.shared(said(row)),
                         row.text("algo"),
                         type == SERVER_ROW && row.number("bck") == 1,
                         row.number("weight"),

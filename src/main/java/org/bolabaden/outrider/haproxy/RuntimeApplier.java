@@ -28,6 +28,10 @@ public final class RuntimeApplier implements Stage {
     private static final long MILLI = 1_000_000;
     private static final long PID_CHECK = 250 * MILLI;
     private static final long FULL_PASS = 2_000 * MILLI;
+    // Reading so many takes HAProxy some 50 ms in which it answers no visitor: with more, it is read less often.
+    private static final int SERVERS_PER_PAUSE = 5_000;
+    // Metrics take statistics for ten seconds.
+    private static final int MOST_PAUSES = 4;
     private static final long RETRY = 100 * MILLI;
     // Reading everything takes milliseconds; plans that come without a pause must not put it off for good.
     private static final long LONGEST_DEFERRAL = 250 * MILLI;
@@ -160,7 +164,7 @@ public final class RuntimeApplier implements Stage {
         return bound;
     }
 
-    /** HAProxy's counters as last read, two seconds ago at most while it answers; empty: it does not. */
+    /** HAProxy's counters as last read, seconds ago at most while it answers; empty: it does not. */
     Optional<HaproxyStats> statistics() {
         return Optional.ofNullable(read);
     }
@@ -273,7 +277,8 @@ public final class RuntimeApplier implements Stage {
         notice(found.worker());
         boolean replay = replaysLeft > 0;
         replaysLeft = Math.max(0, replaysLeft - 1);
-        fullPassAt = ticks.nanos() + (replay ? REPLAY : FULL_PASS);
+        int pauses = Math.clamp(found.servers().size() / SERVERS_PER_PAUSE, 1, MOST_PAUSES);
+        fullPassAt = ticks.nanos() + (replay ? REPLAY : pauses * FULL_PASS);
         pidCheckAt = ticks.nanos() + PID_CHECK;
         if (replay) {
             convergence.invalidate();

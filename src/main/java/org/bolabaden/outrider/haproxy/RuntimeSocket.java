@@ -49,7 +49,7 @@ public final class RuntimeSocket {
     /**
      * A socket; nothing is opened.
      *
-     * @param deadline for a whole exchange, from the connect to the last byte of the answer; at least 1 ms
+     * @param deadline for a whole exchange, from the connect to the last byte of the answer, and once more for each MiB of it; at least 1 ms
      * @throws IllegalArgumentException when the address is neither a path nor {@code host:port}
      */
     public RuntimeSocket(String address, Duration deadline) {
@@ -195,6 +195,7 @@ public final class RuntimeSocket {
             private static final int LONGEST_PATH = 107;
             // 20,000 servers' statistics; beyond it is not HAProxy.
             private static final int LARGEST_ANSWER = 32 << 20;
+            private static final int BYTES_PER_DEADLINE = 1 << 20;
             private static final int CHUNK = 64 << 10;
 
             private static SocketAddress target(String text) {
@@ -241,7 +242,8 @@ public final class RuntimeSocket {
                 ByteBuffer in = ByteBuffer.allocate(CHUNK);
                 ByteArrayOutputStream answer = new ByteArrayOutputStream();
                 while (answer.size() <= LARGEST_ANSWER) {
-                    await(key.selector(), end);
+                    // A long table takes HAProxy its time, and a peer that only drips gains nothing by that.
+                    await(key.selector(), end + answer.size() / BYTES_PER_DEADLINE * deadline.toNanos());
                     if (key.isConnectable() && channel.finishConnect()) {
                         key.interestOps(SelectionKey.OP_WRITE);
                     } else if (key.isWritable()) {

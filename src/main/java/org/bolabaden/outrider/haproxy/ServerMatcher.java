@@ -133,13 +133,8 @@ final class ServerMatcher {
                                 .add(service.name()))));
         Map<ServiceName, List<String>> candidates = new LinkedHashMap<>();
         present.forEach((name, states) -> {
-            Set<Set<ServiceName>> found = new HashSet<>();
-            states.forEach(server -> found.add(server.address()
-                    .map(address -> owners.getOrDefault(new Place(address, server.port()), Set.of()))
-                    .orElse(Set.of())));
-            Set<ServiceName> all = found.size() == 1 ? found.iterator().next() : Set.of();
-            if (all.size() == 1 && !claimed.contains(name) && !DerivedBackends.isOne(name)) {
-                add(candidates, all.iterator().next(), name);
+            if (!claimed.contains(name) && !DerivedBackends.isOne(name)) {
+                onlyOwner(states, owners).ifPresent(service -> add(candidates, service, name));
             }
         });
         candidates.forEach((service, names) -> {
@@ -147,6 +142,21 @@ final class ServerMatcher {
                 bind(service, names.getFirst());
             }
         });
+    }
+
+    /** The service that has a backend at each of these servers, where no other has one. Thousands may share a place. */
+    private static Optional<ServiceName> onlyOwner(List<ServerState> servers, Map<Place, Set<ServiceName>> owners) {
+        Set<ServiceName> found = new HashSet<>();
+        for (ServerState server : servers) {
+            Set<ServiceName> there = server.address()
+                    .map(address -> owners.get(new Place(address, server.port())))
+                    .orElse(Set.of());
+            if (there.size() != 1) {
+                return Optional.empty();
+            }
+            found.addAll(there);
+        }
+        return found.size() == 1 ? found.stream().findFirst() : Optional.empty();
     }
 
     private void bindServers(String name, List<Backend> wanted) {

@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.haproxy;
 
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.registry.BackendId;
 
@@ -14,7 +13,8 @@ import org.bolabaden.outrider.registry.BackendId;
 public record ServerRef(String backend, String server) {
     // HAProxy's own rule for names (a host of 253, a colon and a port fit). It also keeps ';', spaces and line breaks
     // out of a command line.
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.:-]{1,300}");
+    private static final int LONGEST = 300;
+    private static final String SIGNS = "_.:-";
 
     public ServerRef {
         requireName(backend);
@@ -22,7 +22,7 @@ public record ServerRef(String backend, String server) {
     }
 
     static String requireName(String name) {
-        if (!NAME.matcher(name).matches()) {
+        if (!isName(name)) {
             throw new IllegalArgumentException(
                     "not a name that HAProxy accepts: '" + name + "' (letters, digits, '-', '_', '.' and ':')");
         }
@@ -30,7 +30,13 @@ public record ServerRef(String backend, String server) {
     }
 
     static boolean isName(String name) {
-        return NAME.matcher(name).matches();
+        for (int at = 0; at < name.length(); at++) {
+            char c = name.charAt(at);
+            if (!(c <= 'z' && Character.isLetterOrDigit(c)) && SIGNS.indexOf(c) < 0) {
+                return false;
+            }
+        }
+        return !name.isEmpty() && name.length() <= LONGEST;
     }
 
     /** The event of this server, under its name in the registry if it has one there. */

@@ -128,7 +128,7 @@ public record ServerState(
             throw new UnreadableReplyException("version 1 of 'show servers state'", answer);
         }
         List<ServerState> servers = new ArrayList<>();
-        for (TableRow row : TableRow.parse(
+        TableRow row = TableRow.before(
                 answer.substring(VERSION.length()),
                 ' ',
                 "be_name",
@@ -136,7 +136,8 @@ public record ServerState(
                 "srv_addr",
                 "srv_op_state",
                 "srv_admin_state",
-                "srv_uweight")) {
+                "srv_uweight");
+        while (row.next()) {
             if (ServerRef.isName(row.text("be_name")) && ServerRef.isName(row.text("srv_name"))) {
                 servers.add(of(row));
             }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.registry.BackendId;
 
 /**
@@ -23,24 +24,23 @@ public record SessionCount(RuntimeSocket socket, Optional<MasterSocket> master, 
     public record Busy(long sessions, boolean serving) {}
 
     /**
-     * Asks HAProxy now; of a backend that has no server there nothing is told.
+     * Asks HAProxy about these now; of a backend that has no server there nothing is told.
      *
      * @throws IOException when the present worker, the master or an old worker does not answer in time
      */
-    public Map<BackendId, Busy> read() throws IOException {
-        ActualState actual = ActualState.read(socket);
+    public Map<BackendId, Busy> read(Set<BackendId> backends) throws IOException {
+        Map<BackendId, ServerRef> bound =
+                applier.statistics().map(last -> last.binding().servers()).orElse(Map.of());
+        Map<ServerRef, BackendId> wanted = new HashMap<>();
+        backends.stream().filter(bound::containsKey).forEach(backend -> wanted.put(bound.get(backend), backend));
+        ActualState actual = ActualState.read(socket, wanted.keySet());
         Map<ServerRef, Long> left = master.isPresent()
                 ? new OldWorkers(master.get()).count(actual.worker().pid())
                 : Map.of();
-        Map<String, BackendId> bound = applier.bound();
         Map<BackendId, Busy> busy = new HashMap<>();
-        actual.servers().forEach((ref, server) -> {
-            BackendId backend = bound.get(ref.toString());
-            if (backend != null) {
-                long sessions = actual.sessions(ref) + left.getOrDefault(ref, 0L);
-                busy.put(backend, new Busy(sessions, server.serving()));
-            }
-        });
+        wanted.forEach((ref, backend) -> actual.server(ref)
+                .ifPresent(server -> busy.put(
+                        backend, new Busy(actual.sessions(ref) + left.getOrDefault(ref, 0L), server.serving()))));
         return busy;
     }
 }

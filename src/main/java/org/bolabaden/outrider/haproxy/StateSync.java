@@ -30,8 +30,6 @@ final class StateSync {
     private static final int ROUNDS = 3;
     // 3.x carries out a change of address a little after it has answered.
     private static final long SETTLE_NANOS = 10_000_000;
-    // Beyond it, one table of all backends is cheaper than many.
-    private static final int FEW_BACKENDS = 8;
 
     private final RuntimeSocket socket;
     private final Ticker ticks;
@@ -296,7 +294,7 @@ final class StateSync {
     private ActualState readBack(ActualState before, List<Command> sent) throws IOException {
         Set<String> touched = new LinkedHashSet<>();
         sent.forEach(command -> touched.add(command.server().backend()));
-        boolean all = touched.size() > FEW_BACKENDS;
+        boolean all = touched.size() > ActualState.FEW_BACKENDS;
         List<String> questions = new ArrayList<>(List.of("show info"));
         if (all) {
             questions.add("show servers state");

@@ -43,7 +43,7 @@ public final class UserSections {
         List<String> lines = new ArrayList<>();
         String word = "";
         for (String line : text.lines().toList()) {
-            String first = BLANKS.split(line.strip(), 2)[0];
+            String first = firstWord(line.strip());
             if (begins(first)) {
                 add(sections, word, lines);
                 word = first;
@@ -53,6 +53,14 @@ public final class UserSections {
         }
         add(sections, word, lines);
         return sections;
+    }
+
+    private static String firstWord(String line) {
+        int end = 0;
+        while (end < line.length() && line.charAt(end) != ' ' && line.charAt(end) != '\t') {
+            end++;
+        }
+        return line.substring(0, end);
     }
 
     /** Whether a line with that first word begins a section. */

@@ -111,7 +111,7 @@ public record Stages(
     }
 
     /**
-     * The sessions of each backend in HAProxy at this moment, without those that it has no server for; empty: there is no
+     * The sessions of each drained backend in HAProxy at this moment, without those that it has no server for; empty: there is no
      * HAProxy, or it does not answer. Blocks for a second at most.
      */
     public Map<BackendId, SessionCount.Busy> busy() {
@@ -149,7 +149,7 @@ public record Stages(
 
     private Map<BackendId, SessionCount.Busy> busyInHaproxy() {
         try {
-            return haproxy.isPresent() ? haproxy.get().busy() : Map.of();
+            return haproxy.isPresent() ? haproxy.get().busy(drained()) : Map.of();
         } catch (IOException silent) {
             // The applier reports it.
             LOG.debug("HAProxy did not say how busy it is", silent);

@@ -92,7 +92,8 @@ class SafetyNetTest {
 
     private static String status(RenderedHaproxy haproxy, String service) throws IOException {
         String answer = haproxy.runtime().ask(ProxyStats.servers(service)).getFirst();
-        TableRow server = TableRow.parse(answer, ',', "status", "check_status").getFirst();
+        TableRow server = TableRow.before(answer, ',', "status", "check_status");
+        assertThat(server.next()).isTrue();
         return server.text("status") + " " + server.text("check_status");
     }
 

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -81,6 +82,21 @@ class ServerMatcherTest {
                                 .ready("10.0.0.1", 80))
                         .backends())
                 .isEmpty();
+    }
+
+    @Test
+    @Timeout(10)
+    void aNewServiceBesideThousandsOnTheSameHostIsNobodysAtOnce() {
+        Plans all = Plans.service("new.org").ready("10.0.0.1", 80);
+        for (int i = 0; i < 30_000; i++) {
+            haproxy("s" + i + ".org", "one", "10.0.0.1", 80);
+            all = all.and("s" + i + ".org").ready("10.0.0.1", 80);
+        }
+
+        Map<ServiceName, String> backends = bind(all).backends();
+
+        assertThat(backends.size()).isEqualTo(30_000);
+        assertThat(backends.get(new ServiceName("new.org"))).isNull();
     }
 
     @Test

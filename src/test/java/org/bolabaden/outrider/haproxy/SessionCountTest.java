@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.haproxy.SessionCount.Busy;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -51,12 +53,31 @@ class SessionCountTest {
         }
     }
 
+    @Test
+    void aBackendIsCountedThoughItsFrontendHasTheSameName() throws Exception {
+        try (TcpServer server = TcpServer.echo();
+                DrivenHaproxy driven = new DrivenHaproxy(HaproxyProcess.of(HaproxyVersion.V2_6)
+                        .frontend(SITE, SITE)
+                        .backend(
+                                SITE,
+                                "server a:1 127.0.0.1:" + server.port(),
+                                "server b:2 127.0.0.1:" + server.port() + " disabled")
+                        .start())) {
+            driven.apply(Plans.service(SITE).ready("a", 1).maint("b", 2).plan(1));
+
+            try (TcpClient client = new TcpClient(driven.haproxy.port(SITE))) {
+                assertThat(client.answered("x")).isTrue();
+                assertCounted(new SessionCount(driven.haproxy.runtime(), Optional.empty(), driven.applier), 1);
+            }
+        }
+    }
+
     private static void assertCounted(SessionCount count, long sessions) {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
                 // A master that was just reloaded refuses connections for a moment.
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .untilAsserted(() -> assertThat(count.read())
+                .untilAsserted(() -> assertThat(count.read(Set.of(backend("a", 1), backend("b", 2))))
                         .containsEntry(backend("a", 1), new Busy(sessions, true))
                         .containsEntry(backend("b", 2), new Busy(0, false)));
     }
