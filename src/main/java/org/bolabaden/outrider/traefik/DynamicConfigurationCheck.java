@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.render.Candidate;
@@ -34,6 +35,12 @@ public final class DynamicConfigurationCheck implements OutputCheck {
 
     private final Supplier<TraefikDialect> dialect;
     private final Supplier<Set<String>> named;
+    private volatile Optional<Passed> passed = Optional.empty();
+
+    /** A text of the built-in template in which nothing was found, and all else that this hung on. */
+    private record Passed(String text, Surroundings surroundings) {}
+
+    private record Surroundings(Path output, TraefikDialect dialect, Set<String> named, ProviderDirectory siblings) {}
 
     /** Judges for a Traefik of which nothing is known. */
     public DynamicConfigurationCheck() {
@@ -57,6 +64,29 @@ public final class DynamicConfigurationCheck implements OutputCheck {
         List<Candidate> ours = candidates.stream()
                 .filter(candidate -> candidate.proxy() == Proxy.TRAEFIK)
                 .toList();
+        return ours.size() == 1 && ours.getFirst().template().input().startsWith(Renderer.BUILTIN)
+                ? ofBuiltIn(ours.getFirst())
+                : ofAll(ours);
+    }
+
+    /** What has passed before is not read again, unless there is something to tell: that is told of the whole. */
+    private List<String> ofBuiltIn(Candidate candidate) {
+        Path output = place(candidate);
+        Surroundings now = new Surroundings(
+                output, dialect.get(), named.get(), ProviderDirectory.of(output, List.of(), Set.of(output)));
+        boolean stillRight = passed.filter(before -> before.surroundings().equals(now))
+                .flatMap(before -> ChangedPart.of(before.text(), candidate.text()))
+                .filter(part -> ofAll(List.of(new Candidate(candidate.template(), candidate.file(), part)))
+                        .isEmpty())
+                .isPresent();
+        List<String> problems = stillRight ? List.of() : ofAll(List.of(candidate));
+        if (problems.isEmpty()) {
+            passed = Optional.of(new Passed(candidate.text(), now));
+        }
+        return problems;
+    }
+
+    private List<String> ofAll(List<Candidate> ours) {
         Map<Path, FileFindings> findings = new LinkedHashMap<>();
         List<ProvidedFile> readable = new ArrayList<>();
         for (Candidate candidate : ours) {
