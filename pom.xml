@@ -47,6 +47,8 @@
 
     <!-- In how many processes tests run. Most of them wait for real programs, so that several take little more than one. -->
     <outrider.test.processes>4</outrider.test.processes>
+    <!-- Black-box tests that run at the same time as others keep their files apart by another name. -->
+    <outrider.test.run>failsafe</outrider.test.run>
     <!-- Tests make certificates with the JDK's keytool without starting it as a program. -->
     <keytool.here>--add-exports java.base/sun.security.tools.keytool=ALL-UNNAMED</keytool.here>
     <!-- What the black-box tests start: the JVM build unless the native profile says otherwise. -->
@@ -361,6 +363,9 @@
           <!-- They wait for what other processes compute. -->
           <argLine>@{argLine} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${keytool.here}</argLine>
           <forkCount>${outrider.test.processes}</forkCount>
+          <reportsDirectory>${project.build.directory}/${outrider.test.run}-reports</reportsDirectory>
+          <summaryFile>${project.build.directory}/${outrider.test.run}-reports/failsafe-summary.xml</summaryFile>
+          <tempDir>${outrider.test.run}-forks</tempDir>
           <systemPropertyVariables>
             <outrider.artefact>${outrider.artefact}</outrider.artefact>
             <outrider.build.directory>${project.build.directory}</outrider.build.directory>

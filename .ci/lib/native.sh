@@ -3,7 +3,7 @@
 
 NATIVE_KIT=${XDG_CACHE_HOME:-$HOME/.cache}/native-kit
 
-# Prints the home of a GraalVM, a Mandrel or the kit that .ci/run prepared; fails when there is none.
+# Prints the home of a GraalVM, a Mandrel or the kit that ./verify --all prepared; fails when there is none.
 find_graalvm() {
     local home
     for home in "${GRAALVM_HOME:-}" "$NATIVE_KIT" "${JAVA_HOME:-}"; do
@@ -22,4 +22,17 @@ with_graalvm() { # GRAALVM_HOME COMMAND...
     if [ -x "$home/jdk/bin/javac" ]; then jdk=$home/jdk; fi
     # A quarter of the memory, because the machine may be shared (4 GB were the most that a build took).
     GRAALVM_HOME=$home JAVA_HOME=$jdk NI_RAM_PERCENT=${NI_RAM_PERCENT:-25} "$@"
+}
+
+# The kit beside the checkout assembles a native-image from Maven Central and Debian, where no GraalVM or Mandrel can be had.
+prepare_native_kit() {
+    local tools setup=../shared/native-kit/setup.sh
+    if [ ! -x $setup ]; then return; fi
+    mkdir -p "${NATIVE_KIT%/*}"
+    tools=$(mktemp -d)
+    # The kit calls `mvn`: the wrapper's one, so that no other has to be installed.
+    printf '#!/bin/sh\nexec "%s/mvnw" "$@"\n' "$PWD" >"$tools/mvn"
+    chmod +x "$tools/mvn"
+    JDK25=$(find_jdk javac) PATH=$tools:$PATH $setup "$NATIVE_KIT" || return
+    rm -r "$tools"
 }

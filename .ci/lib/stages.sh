@@ -1,0 +1,60 @@
+# Sourced by ./verify: runs its stages, one after the other or side by side, each with its log in target/ and its line in the summary.
+# shellcheck shell=bash disable=SC2034 # failed is for who sources this
+
+summary=()
+failed=no
+declare -A begun=()
+
+# Runs a stage and notes how it ended; fails when it does.
+attempt() { # NAME COMMAND...
+    local name=$1 log=target/verify-$1.log began=$SECONDS outcome=passed took totals
+    shift
+    say "$name: $*"
+    mkdir -p target
+    "$@" </dev/null 2>&1 | tee "$log" || outcome=FAILED
+    took="in $((SECONDS - began)) s"
+    if [ "$1" = await ]; then took="in $(cut -d' ' -f2 "target/.verify-$name.end") s, $((SECONDS - began)) s of them awaited"; fi
+    summary+=("$(printf '%-10s %s %s' "$name" $outcome "$took")")
+    # The totals that Surefire and Failsafe print: those of single classes end with their time.
+    while IFS= read -r totals; do
+        summary+=("           $totals")
+    done < <(sed -n 's/^\[[A-Z]*\] *\(Tests run: [^T]*\)$/\1/p' "$log")
+    [ $outcome = passed ]
+}
+
+# An attempt that decides.
+stage() { # NAME COMMAND...
+    attempt "$@" || failed=yes
+}
+
+# Runs a command meanwhile; `stage NAME await NAME` waits for it. As a job it has a process group of its own, which ends whole.
+begin() { # NAME COMMAND...
+    local name=$1
+    shift
+    say "$name: runs meanwhile, see target/verify-$name.meanwhile.log"
+    mkdir -p target
+    rm -f "target/.verify-$name.end"
+    set -m
+    (
+        began=$SECONDS outcome=0
+        "$@" || outcome=$?
+        echo "$outcome $((SECONDS - began))" >"target/.verify-$name.end"
+    ) </dev/null >"target/verify-$name.meanwhile.log" 2>&1 &
+    begun[$name]=$!
+    set +m
+    trap end_what_runs EXIT
+}
+
+is_begun() { [ -n "${begun[$1]:-}" ]; }
+
+await() { # NAME
+    tail -n +1 -s 0.2 --pid="${begun[$1]}" -f "target/verify-$1.meanwhile.log"
+    grep -q '^0 ' "target/.verify-$1.end"
+}
+
+end_what_runs() {
+    local name
+    for name in "${!begun[@]}"; do
+        if [ ! -e "target/.verify-$name.end" ]; then kill -- "-${begun[$name]}" 2>/dev/null || true; fi
+    done
+}
