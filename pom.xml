@@ -490,11 +490,11 @@
         <quarkus.package.jar.add-runner-suffix>false</quarkus.package.jar.add-runner-suffix>
         <!-- Runs on every machine of that kind, not only on those as new as the one that built it. -->
         <quarkus.native.march>compatibility</quarkus.native.march>
-        <!-- -Os: the resident set is mostly code that is mapped, and the hot path is system calls. The heap's bounds hold
-             20,000 backends with room; with half of it, collections made their checks late (bench/run with only many).
+        <!-- -O2: with -Os every allocation is a call. The default collector's policy makes a full collection of every few while
+             the heap grows; this one gives them no more time than the young ones. The heap's bounds hold the largest registry.
              The clients of mail and of OTLP have buffers and a Random in static fields. The JDK's cache of names reads
              how long it keeps them when its policy is initialised: Main says so, at run time. -->
-        <quarkus.native.additional-build-args>-Os,-R:MaxHeapSize=192m,-R:MaxNewSize=8m,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.bolabaden.outrider.otlp</quarkus.native.additional-build-args>
+        <quarkus.native.additional-build-args>-O2,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:-UnlockExperimentalVMOptions,-R:MaxHeapSize=256m,-R:MaxNewSize=4m,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.bolabaden.outrider.otlp</quarkus.native.additional-build-args>
       </properties>
     </profile>
     <profile>

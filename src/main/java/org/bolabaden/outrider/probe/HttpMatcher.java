@@ -65,7 +65,8 @@ final class HttpMatcher {
     private static Map<String, Predicate<String>> ready(Map<String, HeaderValue> expected) {
         Map<String, Predicate<String>> ready = new LinkedHashMap<>();
         expected.forEach((name, value) -> ready.put(name.toLowerCase(Locale.ROOT), predicate(value)));
-        return ready;
+        // Nearly all are, and there are two for each backend.
+        return ready.isEmpty() ? Map.of() : ready;
     }
 
     private static Predicate<String> predicate(HeaderValue value) {

@@ -276,6 +276,7 @@ class SidecarWiring {
                 new SecretFileWarnings(state, events),
                 watcher,
                 past,
+                new PageRelease(vertx),
                 new PublicListener(readers, past, events)));
     }
 
