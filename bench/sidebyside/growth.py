@@ -1,36 +1,26 @@
 """How the time and memory of each job grow with the registry."""
 
+import contextlib
+import http.client
 import json
 import os
 import subprocess
+import tempfile
 import time
 from collections.abc import Callable
 
-from . import farm, figures, outrider
-from .processes import await_that, running
+from . import farm, figures, haproxy, outrider
+from .processes import await_that, free_port, running
 
 NODES = 3
+CHANGES = 5
 ROUTES = ["/api/v1/status", "/api/v1/overview", "/api/v1/page", "/api/v1/services", "/metrics"]
 HOW = (
-    f"Services with {NODES} HTTP backends each, checked every 2 s, and Traefik's file. Seconds of one run; the commands' include their own "
-    "start. Change: a service is added, until the file has it. Lost: how many of its servers the file lacks at any moment of a restart."
+    f"Services with {NODES} HTTP backends each, checked every 2 s; 6,000 are the most that a registry may have. In seconds; a command's include "
+    f"its own start. Changes, routes and drains are the median of {CHANGES}, the rest is of one run. Change: a service is added, until Traefik's "
+    "file has it, or until HAProxy answers for it, which takes a `haproxy -c` and a reload. Lost: how many servers are missing, from Traefik's "
+    "file or from HAProxy's rotation, at the worst moment of a restart."
 )
-
-
-def measure(scratch: str, artefacts: list[str], sizes: list[int], say: Callable[[str], None]) -> str:
-    columns = {}
-    for artefact in artefacts:
-        for size in sizes:
-            say(f"growth, {size} services, {artefact}")
-            columns[f"{size:,}, {artefact}"] = _measure(os.path.join(scratch, f"growth-{artefact}-{size}"), artefact, size)
-    jobs = next(iter(columns.values()))
-    return figures.table(["services", *columns], [[job, *(column[job] for column in columns.values())] for job in jobs])
-
-
-def _seconds(job: Callable[[], object]) -> str:
-    began = time.monotonic()
-    job()
-    return f"{time.monotonic() - began:.2f}"
 
 
 def _text(path: str) -> str:
@@ -41,49 +31,152 @@ def _text(path: str) -> str:
         return ""
 
 
-def _measure(directory: str, artefact: str, size: int) -> dict[str, str]:
-    os.makedirs(os.path.join(directory, "traefik"))
-    output, log = os.path.join(directory, "traefik", "all.yaml"), os.path.join(directory, "outrider.log")
-    environment = outrider.environment(artefact)
+def _seconds(job: Callable[[], object]) -> float:
+    began = time.monotonic()
+    job()
+    return time.monotonic() - began
 
-    def command(*words: str) -> list[str]:
-        return [*outrider.command(artefact), *words, "--config", directory]
 
-    def run(*words: str) -> str:
-        return _seconds(lambda: subprocess.run(command(*words), env={**os.environ, **environment}, check=True, capture_output=True))
+class TraefiksFile:
+    """Without a Traefik: what that takes to read it is its own."""
 
-    def until(what: str, holds: Callable[[], bool]) -> str:
-        return _seconds(lambda: await_that(what, lambda: holds() or bool(time.sleep(0.1)), 180, process))
+    title = "Traefik's file"
 
-    def checked() -> bool:
+    def __init__(self, directory: str, stack: contextlib.ExitStack) -> None:
+        os.makedirs(os.path.join(directory, "traefik"))
+        self.output = os.path.join(directory, "traefik", "all.yaml")
+        self.settings = f'templates: [{{input: "builtin:traefik-http", output: {self.output}}}]\n'
+
+    def start(self) -> dict[str, float]:
+        return {}
+
+    def has(self, name: str) -> bool:
+        return f'"{name}"' in _text(self.output)
+
+    def servers(self) -> int:
+        return _text(self.output).count("url:")
+
+
+class RunningHaproxy:
+    title = "HAProxy"
+
+    def __init__(self, directory: str, stack: contextlib.ExitStack) -> None:
+        # Short: a UNIX socket's path has at most 107 bytes.
+        self.sockets = stack.enter_context(tempfile.TemporaryDirectory(prefix="ob"))
+        self.stack, self.port, self.output = stack, free_port(), os.path.join(directory, "haproxy.cfg")
+        self.runtime = haproxy.Runtime(f"{self.sockets}/s")
+        self.settings = (
+            f'haproxy: {{socket: {self.sockets}/s, master_socket: {self.sockets}/m, http_bind: "127.0.0.1:{self.port}"}}\n'
+            f'templates: [{{input: "builtin:haproxy-http", output: {self.output}}}]\n'
+        )
+
+    def start(self) -> dict[str, float]:
+        own = _seconds(lambda: subprocess.run(["haproxy", "-c", "-f", self.output], check=True, capture_output=True))
+        command = ["haproxy", "-W", "-db", "-S", f"{self.sockets}/m", "-f", self.output]
+        process = self.stack.enter_context(running(command, f"{self.output}.log"))
+        await_that("HAProxy answers", lambda: self.has("s0.bench"), 120, process)
+        return {"HAProxy's own `haproxy -c`": own}
+
+    def has(self, name: str) -> bool:
+        with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, timeout=30)) as connection:
+            try:
+                connection.request("GET", "/", headers={"Host": name})
+                return connection.getresponse().status == 200
+            except (OSError, http.client.HTTPException):
+                return False
+
+    def servers(self) -> int:
+        rows = (line.split() for line in self.runtime.ask("show servers state").splitlines()[2:])
+        return sum(1 for row in rows if len(row) > 8 and int(row[7]) > 0 and not int(row[6]) & haproxy.OUT_BITS)
+
+
+Edge = TraefiksFile | RunningHaproxy
+
+
+def measure(scratch: str, artefacts: list[str], sizes: list[int], say: Callable[[str], None]) -> str:
+    tables = []
+    for kind in (TraefiksFile, RunningHaproxy):
+        columns = {}
+        for artefact in artefacts:
+            for size in sizes:
+                say(f"growth, {kind.title}, {size} services, {artefact}")
+                directory = os.path.join(scratch, f"growth-{kind.__name__}-{artefact}-{size}")
+                os.makedirs(directory)
+                with farm.nginx(directory) as nginx, contextlib.ExitStack() as stack:
+                    columns[f"{size:,}, {artefact}"] = Run(directory, artefact, size, nginx, kind(directory, stack)).measure()
+        jobs = next(iter(columns.values()))
+        tables.append(figures.table([kind.title, *columns], [[job, *(column[job] for column in columns.values())] for job in jobs]))
+    return "\n".join(tables)
+
+
+class Run:
+    """One Outrider with so many services, from lint to its second start."""
+
+    def __init__(self, directory: str, artefact: str, size: int, nginx: farm.Nginx, edge: Edge) -> None:
+        self.directory, self.artefact, self.edge = directory, artefact, edge
+        self.nodes = nginx.addresses(NODES)
+        # Room for the changes, at the limit too.
+        self.size = size - CHANGES
+        groups = [farm.Group(f"s{i}.bench", "http", self.nodes) for i in range(self.size)]
+        self.api = outrider.Api(outrider.write_configuration(directory, groups, None))
+        self.append("watcher.yaml", edge.settings)
+
+    def append(self, name: str, text: str) -> None:
+        with open(os.path.join(self.directory, name), "a") as file:
+            file.write(text)
+
+    def words(self, *words: str) -> list[str]:
+        return [*outrider.command(self.artefact), *words, "--config", self.directory]
+
+    def command(self, *words: str) -> float:
+        environment = {**os.environ, **outrider.environment(self.artefact)}
+        return _seconds(lambda: subprocess.run(self.words(*words), env=environment, check=True, capture_output=True))
+
+    def sidecar(self) -> contextlib.AbstractContextManager[subprocess.Popen]:
+        return running(self.words("run"), os.path.join(self.directory, "outrider.log"), outrider.environment(self.artefact))
+
+    def until(self, what: str, holds: Callable[[], bool], process: subprocess.Popen) -> float:
+        return _seconds(lambda: await_that(what, lambda: holds() or bool(time.sleep(0.05)), 180, process))
+
+    def is_checked(self) -> bool:
         try:
-            lines = api.get("/metrics/meters").splitlines()
-            return sum(float(line.split()[-1]) for line in lines if line.startswith("outrider_probes_total")) >= size * NODES
+            return self.api.probes() >= self.size * NODES
         except OSError:
             return False
 
-    def rendered() -> bool:
-        servers.append(_text(output).count("url:"))
-        return checked() and [one["state"] for one in json.loads(api.get("/api/v1/page?service=none"))["outputs"]] == ["live"]
+    def is_live(self) -> bool:
+        time.sleep(0.5)
+        return [one["state"] for one in json.loads(self.api.get("/api/v1/page?service=none"))["outputs"]] == ["live"]
 
-    with farm.nginx(directory) as nginx:
-        nodes = [farm.Address(address.host, nginx.port) for address in nginx.addresses(NODES)]
-        api = outrider.Api(outrider.write_configuration(directory, [farm.Group(f"s{i}.bench", "http", nodes) for i in range(size)], None))
-        with open(os.path.join(directory, "watcher.yaml"), "a") as file:
-            file.write(f'templates: [{{input: "builtin:traefik-http", output: {output}}}]\n')
-        found = {"lint": run("lint")}
-        with running(command("run"), log, environment) as process:
-            found["start, until as many checks as backends"] = until("all are checked", checked)
-            found["then until the file is there"] = until("the file is there", lambda: os.path.exists(output))
-            with open(os.path.join(directory, "services.yaml"), "a") as file:
-                file.write(f'  new.bench: {{backends: ["{nodes[0].host}:{nginx.port}"]}}\n')
-            found["change"] = until("the file has it", lambda: "new.bench" in _text(output))
-            found |= {route: _seconds(lambda: api.get(route)) for route in ROUTES}
-            found["drain"] = run("drain", f"s0.bench/{nodes[0].host}:{nginx.port}")
-            found["render"] = run("render")
-            found["most memory, MiB"] = str(int(_text(f"/proc/{process.pid}/status").split("VmHWM:")[1].split()[0]) // 1024)
-        servers = [_text(output).count("url:")]
-        with running(command("run"), log, environment) as process:
-            until("it has rendered again", rendered)
-            rendered()
-        return found | {"servers lost by a restart": str(servers[0] - min(servers))}
+    def change(self, name: str, process: subprocess.Popen) -> float:
+        self.until("the file is live", self.is_live, process)
+        self.append("services.yaml", f'  {name}: {{backends: ["{self.nodes[0]}"]}}\n')
+        return self.until(f"{name} is there", lambda: self.edge.has(name), process)
+
+    def measure(self) -> dict[str, str]:
+        times = {"lint": self.command("lint")}
+        with self.sidecar() as process:
+            times["start, until as many checks as backends"] = self.until("all are checked", self.is_checked, process)
+            times["then until the file is there"] = self.until("the file is there", lambda: os.path.exists(self.edge.output), process)
+            times |= self.edge.start()
+            times["change"] = figures.median([self.change(f"new{i}.bench", process) for i in range(CHANGES)])
+            self.until("the file is live", self.is_live, process)
+            for route in ROUTES:
+                times[route] = figures.median([_seconds(lambda: self.api.get(route)) for _ in range(CHANGES)])
+            times["drain"] = figures.median([self.command("drain", f"s{i}.bench/{self.nodes[0]}") for i in range(CHANGES)])
+            times["render"] = self.command("render")
+            most = int(_text(f"/proc/{process.pid}/status").split("VmHWM:")[1].split()[0]) // 1024
+        found = {job: f"{seconds:.2f}" for job, seconds in times.items()}
+        return found | {"most memory, MiB": str(most), "servers lost by a restart": str(self.lost_by_a_restart())}
+
+    def lost_by_a_restart(self) -> int:
+        servers = [self.edge.servers()]
+
+        def has_rendered() -> bool:
+            live = self.is_checked() and self.is_live()
+            servers.append(self.edge.servers())
+            return live
+
+        with self.sidecar() as process:
+            self.until("it has rendered again", has_rendered, process)
+        return servers[0] - min(servers)
