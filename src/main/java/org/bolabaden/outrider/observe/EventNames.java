@@ -91,6 +91,7 @@ public final class EventNames {
             "port_not_bound",
             "primaries_fault",
             "primary_contested",
+            "primary_move_unsafe",
             "primary_offered",
             "primary_switched",
             "primary_unknown",

@@ -76,6 +76,11 @@ public final class RedisConnection {
         end = ending;
     }
 
+    /** The IP address at which the server was reached. */
+    public String remoteAddress() {
+        return socket.remoteAddress().hostAddress();
+    }
+
     /**
      * Asks.
      *

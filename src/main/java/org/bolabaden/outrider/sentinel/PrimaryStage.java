@@ -10,9 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +22,7 @@ import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.PrimarySource;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.Stage;
@@ -35,7 +33,6 @@ import org.bolabaden.outrider.registry.Stage;
  * takes the latest state of everything, so that no queue can fill.
  */
 public final class PrimaryStage implements Stage {
-    private static final Duration LONGEST_ASKING = Duration.ofSeconds(5);
     private static final Duration CALM = Duration.ofSeconds(1);
     private static final Duration URGENT = Duration.ofMillis(100);
     // A disk that hangs; then nothing new comes into force, and the process is not live.
@@ -49,6 +46,7 @@ public final class PrimaryStage implements Stage {
     private final PrimaryTracker board;
     private final Worker worker;
     private final SentinelMetrics metrics;
+    private final Object moving = new Object();
     // Of the stage's thread.
     private final PrimaryWarnings warnings = new PrimaryWarnings();
     private volatile List<WatchedService> watches = List.of();
@@ -188,6 +186,16 @@ public final class PrimaryStage implements Stage {
                 .map(Backend::address);
     }
 
+    private Optional<Endpoint> offeredAt(WatchedService watch, Predicate<BackendId> among) {
+        return Optional.ofNullable(primaries().get(watch.service()))
+                .flatMap(Primary::offered)
+                .filter(among)
+                .flatMap(id -> watch.listed().entrySet().stream()
+                        .filter(listed -> listed.getValue().equals(id))
+                        .map(Map.Entry::getKey)
+                        .findFirst());
+    }
+
     /** The services whose offered primary is among those. */
     public List<ServiceName> offeredAmong(Predicate<BackendId> those) {
         return primaries().entrySet().stream()
@@ -202,21 +210,27 @@ public final class PrimaryStage implements Stage {
     }
 
     /**
-     * Has the sentinels of the service elect another primary.
+     * Has the sentinels of the service elect another primary, if the present one is among those. Blocks until that one is
+     * proven; one move at a time.
      *
-     * @return what is in the way; empty: they have begun
+     * @param forced also while a replica lacks writes
+     * @return what is in the way; empty: nothing
      */
-    public Optional<String> failover(ServiceName service) throws InterruptedException {
-        try {
-            connector.failover(service).toCompletableFuture().get(LONGEST_ASKING.toMillis(), TimeUnit.MILLISECONDS);
-            return Optional.empty();
-        } catch (ExecutionException refused) {
-            return Optional.of("SENTINEL FAILOVER of " + service + ": "
-                    + Optional.ofNullable(refused.getCause())
-                            .map(Throwable::getMessage)
-                            .orElse(refused.getMessage()));
-        } catch (TimeoutException silent) {
-            return Optional.of("SENTINEL FAILOVER of " + service + ": no sentinel answers");
+    public Optional<String> move(ServiceName service, Predicate<BackendId> leaving, boolean forced)
+            throws InterruptedException {
+        synchronized (moving) {
+            Optional<WatchedService> watch = watches.stream()
+                    .filter(one -> one.service().equals(service) && one.source() instanceof PrimarySource.Sentinels)
+                    .findFirst();
+            if (watch.isEmpty()) {
+                return Optional.of("SENTINEL FAILOVER of " + service + ": no sentinels follow " + service);
+            }
+            Optional<Endpoint> old = offeredAt(watch.get(), leaving);
+            if (old.isEmpty()) {
+                return Optional.empty();
+            }
+            return new PrimaryMove(connector, watch.get(), old.get(), () -> offeredAt(watch.get(), any -> true), events)
+                    .run(forced);
         }
     }
 

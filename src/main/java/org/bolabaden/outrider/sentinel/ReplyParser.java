@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.sentinel.MasterView.Flag;
@@ -88,6 +89,16 @@ final class ReplyParser {
                                         of, words.get(REPLICA_WORDS - 1).equals("connected")));
             default -> Optional.empty();
         };
+    }
+
+    /** {@code ROLE}: how far a primary has written, or a replica has followed. Empty: a replica that is not connected. */
+    static OptionalLong offset(List<String> words) {
+        return role(words)
+                .filter(role -> !(role instanceof RedisRole.Replica replica) || replica.linked())
+                .map(role -> role instanceof RedisRole.Master ? 1 : REPLICA_WORDS)
+                .filter(at -> at < words.size() && words.get(at).matches("[0-9]{1,18}"))
+                .map(at -> OptionalLong.of(Long.parseLong(words.get(at))))
+                .orElse(OptionalLong.empty());
     }
 
     /** {@code INFO sentinel}: whether it is in TILT. Empty: it does not say. */

@@ -98,7 +98,8 @@ final class RoleSet {
         return wanted;
     }
 
-    private static Optional<ConnectionTarget> place(PrimarySource source, Endpoint address) {
+    /** How that server is reached; empty: it is not asked. */
+    static Optional<ConnectionTarget> place(PrimarySource source, Endpoint address) {
         return switch (source) {
             case PrimarySource.Sentinels sentinels ->
                 Optional.of(new ConnectionTarget(

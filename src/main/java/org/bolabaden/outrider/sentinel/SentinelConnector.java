@@ -3,12 +3,14 @@ package org.bolabaden.outrider.sentinel;
 import io.smallrye.common.annotation.Identifier;
 import io.smallrye.reactive.messaging.connector.InboundConnector;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.impl.VertxInternal;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -17,8 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.Function;
 import org.bolabaden.outrider.names.HostResolver;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.redis.ConnectionTarget;
+import org.bolabaden.outrider.redis.RedisConnection;
 import org.bolabaden.outrider.redis.RedisConnector;
 import org.bolabaden.outrider.registry.AddressRule;
 import org.bolabaden.outrider.registry.Endpoint;
@@ -43,6 +48,7 @@ public class SentinelConnector implements InboundConnector {
     private static final int CAPACITY = 4_096;
     // SENTINEL SENTINELS has some 600 bytes for each.
     private static final int LARGEST_ANSWER = 1024 * 1024;
+    private static final Duration CONNECTING = Duration.ofSeconds(1);
 
     private final UpdateBuffer buffer = new UpdateBuffer(CAPACITY);
     private final Context loop;
@@ -50,7 +56,7 @@ public class SentinelConnector implements InboundConnector {
     private final WorkerExecutor fileWorkers;
     private volatile @Nullable Sessions sessions;
 
-    private record Sessions(SentinelSet sentinels, RoleSet roles) {}
+    private record Sessions(RedisConnector dialer, SentinelSet sentinels, RoleSet roles) {}
 
     /** On the event loop of the stages. */
     public SentinelConnector(@Identifier("stages") Vertx vertx) {
@@ -78,7 +84,7 @@ public class SentinelConnector implements InboundConnector {
         RedisConnector dialer =
                 new RedisConnector(loop.owner(), fileWorkers, names, LARGEST_ANSWER, new OpenServers(events));
         sessions = new Sessions(
-                new SentinelSet(dialer, names, buffer, clock, events), new RoleSet(dialer, names, buffer, clock));
+                dialer, new SentinelSet(dialer, names, buffer, clock, events), new RoleSet(dialer, names, buffer, clock));
     }
 
     /**
@@ -104,13 +110,25 @@ public class SentinelConnector implements InboundConnector {
      *
      * @return done when one has begun; fails with what the last one said, such as that no replica is fit
      */
-    public CompletionStage<Void> failover(ServiceName service) {
-        Promise<Void> done = Promise.promise();
+    CompletionStage<Void> failover(ServiceName service) {
+        return onLoop(all -> all.sentinels().failover(service));
+    }
+
+    /** Does that on a connection of its own, and hangs up. Of a name with several addresses, two are tried. */
+    <T> CompletionStage<T> use(ConnectionTarget place, Function<RedisConnection, Future<T>> what) {
+        return onLoop(all -> all.dialer()
+                .dial(place, 0, CONNECTING)
+                .recover(failed -> all.dialer().dial(place, 1, CONNECTING))
+                .compose(link -> what.apply(link).onComplete(done -> link.close())));
+    }
+
+    private <T> CompletionStage<T> onLoop(Function<Sessions, Future<T>> work) {
+        Promise<T> done = Promise.promise();
         Sessions all = sessions;
         if (all == null) {
             done.fail("the sidecar is stopping");
         } else {
-            loop.runOnContext(ignored -> all.sentinels().failover(service).onComplete(done));
+            loop.runOnContext(ignored -> work.apply(all).onComplete(done));
         }
         return done.future().toCompletionStage();
     }

@@ -90,7 +90,7 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
     public Drain drain(DrainTarget target, DrainRequest wish) throws DrainRefusedException {
         if (wish.movesPrimaries()) {
             stages.drains().refuseIfLast(target, wish, world());
-            movePrimaries(target);
+            movePrimaries(target, wish.forced());
         }
         Drain drain = stages.drains().add(target, wish, world());
         awaitNewPlan();
@@ -108,11 +108,11 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
                 stages.primaries().serving());
     }
 
-    private void movePrimaries(DrainTarget target) throws DrainRefusedException {
+    private void movePrimaries(DrainTarget target, boolean forced) throws DrainRefusedException {
         Predicate<BackendId> leaving = Set.copyOf(target.among(stages.services()))::contains;
         try {
             for (ServiceName service : stages.primaries().offeredAmong(leaving)) {
-                Optional<String> fault = stages.primaries().failover(service);
+                Optional<String> fault = stages.primaries().move(service, leaving, forced);
                 if (fault.isPresent()) {
                     throw new DrainRefusedException(target, fault.get());
                 }

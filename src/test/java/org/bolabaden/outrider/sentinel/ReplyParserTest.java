@@ -78,6 +78,15 @@ class ReplyParserTest {
     }
 
     @Test
+    void anOffsetCountsOfAPrimaryAndOfAReplicaThatIsConnected() {
+        assertThat(ReplyParser.offset(List.of("master", "3129659", ""))).hasValue(3129659);
+        assertThat(ReplyParser.offset(List.of("slave", OLD.host(), "6379", "connected", "31"))).hasValue(31);
+        assertThat(ReplyParser.offset(List.of("slave", OLD.host(), "6379", "sync", "31"))).isEmpty();
+        assertThat(ReplyParser.offset(List.of("slave", OLD.host(), "6379", "connected"))).isEmpty();
+        assertThat(ReplyParser.offset(List.of("master", "9".repeat(20)))).isEmpty();
+    }
+
+    @Test
     void tiltAndMinReplicasAreReadWhereTheyAreSaid() {
         assertThat(ReplyParser.tilt("# Sentinel\r\nsentinel_masters:1\r\nsentinel_tilt:1\r\n"))
                 .contains(true);
@@ -94,6 +103,7 @@ class ReplyParserTest {
             @ForAll String info,
             @ForAll @Size(max = 3) List<String> address) {
         ReplyParser.role(words);
+        ReplyParser.offset(words);
         ReplyParser.minReplicas(words);
         ReplyParser.tilt(info);
         ReplyParser.master(ReplyParser.pairs(words), address);
