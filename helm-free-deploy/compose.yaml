@@ -85,7 +85,8 @@ services:
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/haproxy-run", target: /run/haproxy, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/outrider", target: /var/lib/outrider, bind: {create_host_path: false}}
     tmpfs: ["/tmp:mode=1777,size=64m"]
-    healthcheck: {test: ["CMD", "/usr/bin/outrider", "status", "--live"], interval: 10s, timeout: 3s, retries: 3, start_period: 5s}
+    # With time for the JVM build on a small host.
+    healthcheck: {test: ["CMD", "/usr/bin/outrider", "status", "--live"], interval: 10s, timeout: 10s, retries: 3, start_period: 30s}
     # No depends_on: each of the three waits for the others by itself, in any order.
 
   redis:

@@ -38,3 +38,9 @@ COPY --chmod=755 traefik /usr/local/bin/
 COPY --chmod=755 traefik-entrypoint /entrypoint.sh
 ENTRYPOINT ["/entrypoint.sh"]
 CMD ["traefik"]
+
+FROM docker.io/library/debian:bookworm-slim AS eclipse-temurin
+COPY jdk /opt/java/openjdk
+ENV JAVA_HOME=/opt/java/openjdk PATH=/usr/local/bin:/opt/java/openjdk/bin:$PATH
+# The JDK of a Debian package has the machine's root certificates in place of its own, which jlink takes for damage.
+RUN printf '#!/bin/sh\nexec $JAVA_HOME/bin/jlink --ignore-modified-runtime "$@"\n' >/usr/local/bin/jlink && chmod +x /usr/local/bin/jlink

@@ -2,10 +2,12 @@
 # every other host gets those by hard links, in a second, and calls the images what compose.yaml calls them.
 # shellcheck shell=bash
 
+. "$CI/lib/jdk.sh"
+
 # Changes with whatever the images are made of.
 images_key() {
     {
-        cat "$CI"/docker-images/* "$CI/lib/docker-images.sh" "$CI"/../src/main/docker/Dockerfile.{edge,native}
+        cat "$CI"/docker-images/* "$CI/lib/docker-images.sh" "$CI"/../src/main/docker/Dockerfile.{edge,native,jvm}
         dockerd --version
     } | sha256sum | cut -c 1-16
 }
@@ -32,7 +34,7 @@ link_images() { # FROM TO
 
 name_images() { # HOST
     local name image
-    for name in $(sed -n 's/^ *image: *//p' "$CI/../helm-free-deploy/compose.yaml") docker.io/library/nginx:1.29; do
+    for name in $(sed -n 's/^ *image: *//p' "$CI/../helm-free-deploy/compose.yaml") docker.io/library/{nginx:1.29,eclipse-temurin:25-jdk}; do
         image=$(sed 's|.*/||; s|:.*||' <<<"$name")
         if grep -q " AS $image\$" "$CI/docker-images/Dockerfile"; then inside "$1" docker tag "stand-in/$image" "$name"; fi
     done
@@ -49,22 +51,24 @@ build_images() { # DIRECTORY
     fi
     "$CI/haproxy-versions"
     "$CI/traefik"
+    find_jdk jlink >/dev/null || "$CI/jdk"
     "$SELF" up "$builder" 10.200.200.200 --empty
     if [ -z "$last" ]; then
         base_image | inside "$builder" docker import -c 'CMD ["bash"]' - docker.io/library/debian:bookworm-slim >/dev/null
     fi
     make_context "$context"
     online "$builder"
-    for image in haproxy traefik redis prometheus nginx; do
+    for image in haproxy traefik redis prometheus nginx eclipse-temurin; do
         quietly inside "$builder" docker build --target $image -t "stand-in/$image" "$context"
     done
     name_images "$builder"
-    # The steps of Outrider's own images that need the network: builds on the hosts find them done.
+    # The steps of Outrider's own images that need the network, or much time: builds on the hosts find them done.
     mkdir -p "$context/target"
     cp "$CI/docker-images/traefik-entrypoint" "$context/target/outrider"
     quietly inside "$builder" docker build -f "$CI/../src/main/docker/Dockerfile.native" --target prebuilt -t outrider:0.1.0 "$context"
     quietly inside "$builder" docker build -f "$CI/../src/main/docker/Dockerfile.edge" -t outrider-edge:0.1.0 "$context"
-    inside "$builder" docker rmi outrider:0.1.0 outrider-edge:0.1.0 >/dev/null
+    quietly inside "$builder" docker build -f "$CI/../src/main/docker/Dockerfile.jvm" --target jdk -t outrider:jdk "$context"
+    inside "$builder" docker rmi outrider:0.1.0 outrider-edge:0.1.0 outrider:jdk >/dev/null
     stop_daemon "$builder"
     mv "$HOSTS/$builder/data" "$1"
     rm -rf "$context"
@@ -108,6 +112,7 @@ make_context() { # DIRECTORY
     cp "$CI"/docker-images/* "$1/"
     internet_certificate >"$1/internet.pem"
     cp "$OUTRIDER_CACHE/traefik/3.6/traefik" "$1/"
+    cp -rL "$(find_jdk jlink)" "$1/jdk"
     # HAProxy's libraries lie in a directory of its own, whose place is written into the program.
     cp -a "$OUTRIDER_CACHE/haproxy/3.2" "$1/haproxy"
     (

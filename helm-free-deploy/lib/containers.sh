@@ -70,7 +70,10 @@ base_image() { sed -n 's/.*OUTRIDER: "\([^"]*\)".*/\1/p' "$HERE/compose.yaml"; }
 
 # Of all that Outrider's images are built from. The image is labelled with it, so that a newer checkout is built anew.
 sources() {
-    (cd "$HERE/.." && find pom.xml src/main helm-free-deploy/compose.yaml -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum | cut -c 1-16)
+    {
+        echo "${SETTINGS[OUTRIDER_BUILD]}"
+        (cd "$HERE/.." && find pom.xml src/main helm-free-deploy/compose.yaml -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum)
+    } | sha256sum | cut -c 1-16
 }
 
 is_built() { [ "$(property "$(base_image)" '{{index .Config.Labels "org.bolabaden.outrider.sources"}}')" = "$(sources)" ]; }
@@ -78,15 +81,24 @@ is_built() { [ "$(property "$(base_image)" '{{index .Config.Labels "org.bolabade
 # The two bytes of an ELF header that tell amd64 from arm64.
 processor_of() { od -An -j 18 -N 2 "$1"; }
 
-# An executable that is for this processor and newer than all sources is taken as it is. The label comes last: it says that both
-# images are there.
+# Whether target/ has that build, for this processor and newer than all sources.
+is_prebuilt() {
+    local source=$HERE/.. built
+    if [ "${SETTINGS[OUTRIDER_BUILD]}" = jvm ]; then
+        built=$source/target/quarkus-app/quarkus-run.jar
+        [ -e "$built" ] || return
+    else
+        built=$source/target/outrider
+        [ -x "$built" ] && [ "$(processor_of "$built")" = "$(processor_of "$BASH")" ] || return
+    fi
+    [ -z "$(find "$source/src/main" "$source/pom.xml" -newer "$built" -print -quit)" ]
+}
+
+# The label comes last: it says that both images are there.
 build_images() {
     local target=() source=$HERE/..
-    if [ -x "$source/target/outrider" ] && [ "$(processor_of "$source/target/outrider")" = "$(processor_of "$BASH")" ] &&
-        [ -z "$(find "$source/src/main" "$source/pom.xml" -newer "$source/target/outrider" -print -quit)" ]; then
-        target=(--target prebuilt)
-    fi
-    DOCKER_BUILDKIT=1 docker build -f "$source/src/main/docker/Dockerfile.native" "${target[@]}" -t "$(base_image)" "$source" &&
+    if is_prebuilt; then target=(--target prebuilt); fi
+    DOCKER_BUILDKIT=1 docker build -f "$source/src/main/docker/Dockerfile.${SETTINGS[OUTRIDER_BUILD]}" "${target[@]}" -t "$(base_image)" "$source" &&
         compose build outrider &&
         echo "FROM $(base_image)" |
         DOCKER_BUILDKIT=1 docker build --label "org.bolabaden.outrider.sources=$(sources)" -t "$(base_image)" -

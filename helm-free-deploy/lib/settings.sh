@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # What this node is: node.env first, then the environment, then a question, then a default. Sourced by bootstrap.sh and upgrade.sh.
 
-KEYS=(NODE NODE_ADDRESS NODES DOMAIN ACME_EMAIL ACME_CA PROFILES REDIS_PRIMARY REDIS_QUORUM LOKI_URL BOLABADEN_ETC BOLABADEN_STATE)
+KEYS=(NODE NODE_ADDRESS NODES DOMAIN ACME_EMAIL ACME_CA PROFILES OUTRIDER_BUILD REDIS_PRIMARY REDIS_QUORUM LOKI_URL BOLABADEN_ETC BOLABADEN_STATE)
 declare -A SETTINGS=()
 
 default_of() { # KEY
@@ -13,6 +13,7 @@ default_of() { # KEY
         ACME_EMAIL) echo "admin@${SETTINGS[DOMAIN]}" ;;
         ACME_CA) echo https://acme-v02.api.letsencrypt.org/directory ;;
         PROFILES) echo edge ;;
+        OUTRIDER_BUILD) echo native ;;
         REDIS_PRIMARY) first_address ;;
         REDIS_QUORUM) echo $(($(node_count) / 2 + 1)) ;;
         LOKI_URL) echo http://127.0.0.1:3100/loki/api/v1/push ;;
@@ -39,6 +40,7 @@ explain() { # KEY
         DOMAIN) echo "the domain of the services" ;;
         ACME_EMAIL) echo "whom the certificate authority writes to" ;;
         PROFILES) echo "what runs here: edge, redis, observability" ;;
+        OUTRIDER_BUILD) echo "native or jvm" ;;
         *) echo "see node.env.example" ;;
     esac
 }
@@ -50,6 +52,7 @@ pattern_of() { # KEY
         NODES) echo '^[A-Za-z0-9.-]+=[0-9A-Fa-f.:]+( [A-Za-z0-9.-]+=[0-9A-Fa-f.:]+)*$' ;;
         ACME_EMAIL) echo '^[^@[:space:]"]+@[^@[:space:]"]+$' ;;
         PROFILES) echo '^(edge|redis|observability)( (edge|redis|observability))*$' ;;
+        OUTRIDER_BUILD) echo '^(native|jvm)$' ;;
         REDIS_QUORUM) echo '^[1-9][0-9]?$' ;;
         ACME_CA | LOKI_URL) echo '^https?://[^[:space:]"]+$' ;;
         *) echo '^/[A-Za-z0-9._/-]+$' ;;

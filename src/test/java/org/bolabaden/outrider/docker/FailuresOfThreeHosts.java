@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import org.bolabaden.outrider.acceptance.Outcome;
+import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Scenario;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -67,7 +68,9 @@ class FailuresOfThreeHosts {
                 })
                 .mended(() -> {});
 
+        tellFailures(outcome);
         outcome.neverFailed(Nodes.SITE);
+        assertThat(outcome.lostWrites()).as("acknowledged writes lost").isZero();
     }
 
     @Test
@@ -75,13 +78,27 @@ class FailuresOfThreeHosts {
     void anyHostLosesItsPowerAndBoots() throws Exception {
         nodes.visitEvery(IN_A_CROWD);
         for (DockerHost node : nodes.three()) {
-            new Scenario(nodes, "power fails at " + node + ", and it boots")
+            Outcome outcome = new Scenario(nodes, "power fails at " + node + ", and it boots")
                     .happens(node::crash)
                     .settlesWhen(() -> othersMiss(node))
                     .lasts(Duration.ofSeconds(5))
-                    .mended(node::boot)
-                    .lostNothingButOn(node, Nodes.SITE);
+                    .mended(node::boot);
+
+            tellFailures(outcome);
+            outcome.lostNothingButOn(node, Nodes.SITE);
         }
+    }
+
+    /** The table has their number alone. */
+    private static void tellFailures(Outcome outcome) {
+        System.out.printf(
+                "failures: complete after %d ms, mended after %d ms%n",
+                outcome.done() - outcome.happened(), outcome.mended() - outcome.happened());
+        outcome.visits().stream()
+                .filter(Request::failed)
+                .forEach(visit -> System.out.printf(
+                        "failures: %+d ms, for %d ms: %s at %s: %s%n",
+                        visit.began() - outcome.happened(), visit.took(), visit.site(), visit.address(), visit.outcome()));
     }
 
     @Test

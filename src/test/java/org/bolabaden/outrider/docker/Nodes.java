@@ -25,6 +25,9 @@ import org.bolabaden.outrider.blackbox.Debian;
  */
 final class Nodes implements Cluster, AutoCloseable {
     static final String SITE = "www.example.org";
+    static final boolean JVM = System.getProperty("outrider.artefact", "jvm").equals("jvm");
+    // What sed does to node.env for it.
+    static final String CHOOSE_BUILD = JVM ? "s/^#OUTRIDER_BUILD=.*/OUTRIDER_BUILD=jvm/" : "";
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final int COUNT = 3;
 
@@ -33,16 +36,19 @@ final class Nodes implements Cluster, AutoCloseable {
     private final Reader reader;
     private final List<DockerHost> nodes = new ArrayList<>();
     private final Report report = new Report("docker");
+    private List<String> saidAtFirst = List.of();
     private Traffic traffic;
 
     Nodes() {
         try {
-            Path executable = Debian.executable();
+            Path built = JVM
+                    ? Path.of(System.getProperty("outrider.build.directory", "target"), "quarkus-app")
+                    : Debian.executable();
             hosts = new DockerHosts();
             checkout = hosts.directory().resolve("outrider");
             Debian.succeed(60, "git", "clone", "-q", ".", checkout.toString());
             // So that no host has to build it.
-            Debian.succeed(10, "install", "-D", executable.toString(), checkout + "/target/outrider");
+            Debian.succeed(30, "cp", "-r", built.toString(), Files.createDirectory(checkout.resolve("target")).toString());
             reader = new Reader(checkout, hosts.directory().resolve("hosts"));
         } catch (IOException failed) {
             throw new AssertionError(failed);
@@ -55,9 +61,15 @@ final class Nodes implements Cluster, AutoCloseable {
             DockerHost host = another();
             // As on many a host.
             host.sh("docker run -d -p 127.0.0.1:8080:80 nginx:1.29");
-            reader.follow(host, Guide.section("One host"));
+            saidAtFirst = reader.follow(host, Guide.section("One host"));
         }
         return nodes.getFirst();
+    }
+
+    /** What each step of the manual said there. */
+    List<String> saidAtFirst() throws IOException {
+        first();
+        return saidAtFirst;
     }
 
     private DockerHost another() {
@@ -89,8 +101,8 @@ final class Nodes implements Cluster, AutoCloseable {
         while (nodes.size() < COUNT) {
             DockerHost host = another();
             host.sh("""
-                sed 's/^NODE=.*/NODE=%s/; s/^NODE_ADDRESS=.*/NODE_ADDRESS=%s/' %s/helm-free-deploy/node.env.example >/etc/bolabaden/node.env
-                """.formatted(host.name(), host.address(), checkout) + three);
+                sed 's/^NODE=.*/NODE=%s/; s/^NODE_ADDRESS=.*/NODE_ADDRESS=%s/; %s' %s/helm-free-deploy/node.env.example >/etc/bolabaden/node.env
+                """.formatted(host.name(), host.address(), CHOOSE_BUILD, checkout) + three);
             registry.copyTo(List.of(hosts.settings(host).resolve("services.yaml")));
             reader.follow(host, Guide.section("Three hosts"));
         }

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.dns.update.CloudflareStandIn;
 
@@ -20,8 +22,8 @@ final class Reader {
         this.checkout = checkout;
         programs = Files.createDirectories(checkout.resolveSibling("programs"));
         program("sudo", "exec env \"$@\"");
-        // The names and addresses of the manual are the hosts' own: there is nothing to fill in.
-        program("editor", "test -w \"$1\"");
+        // The names and addresses of the manual are the hosts' own: there is nothing to fill in but the build.
+        program("editor", Nodes.JVM ? "sed -i '" + Nodes.CHOOSE_BUILD + "' \"$1\"" : "test -w \"$1\"");
         // Who is told that something takes a minute looks again until then.
         program("curl", "exec /usr/bin/curl -sSf --retry 120 --retry-delay 1 --retry-all-errors \"$@\"");
         program("scp", """
@@ -35,12 +37,12 @@ final class Reader {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    /** Does all that the section says; what the last step said itself is returned. */
-    String follow(DockerHost host, Guide guide) {
-        String said = "";
+    /** Does all that the section says; what each step said is returned. */
+    List<String> follow(DockerHost host, Guide guide) {
+        List<String> said = new ArrayList<>();
         for (String step : guide.steps()) {
             long began = System.nanoTime();
-            said = type(host, step);
+            said.add(type(host, step));
             System.out.printf(
                     "manual: %.1f s: %s%n",
                     Duration.ofNanos(System.nanoTime() - began).toMillis() / 1_000.0,

@@ -2,9 +2,12 @@ package org.bolabaden.outrider.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.junit.jupiter.api.MethodOrderer;
@@ -25,6 +28,71 @@ class UpFromTheManual {
     @Order(1)
     void oneHostServesASite(Nodes nodes) throws Exception {
         assertThat(nodes.site(nodes.first())).startsWith("200 served by ");
+        assertThat(nodes.saidAtFirst().get(1))
+                .containsSubsequence(
+                        "would do this", "build Outrider's image", ". start ", "will do this", "where to look");
+        // The page itself, and no redirect.
+        assertThat(nodes.saidAtFirst().getLast()).contains("served by ");
+        assertThat(nodes.reader().type(nodes.first(), "sudo outrider version")).containsIgnoringCase(Nodes.JVM ? "jvm" : "native");
+    }
+
+    @Test
+    @Order(2)
+    void aPluginThatIsMissingIsNamedWithAPackageThatCanBeHad(Nodes nodes) throws Exception {
+        for (String there : List.of("compose", "buildx")) {
+            Debian.Ended ended = nodes.reader().tries(nodes.first(), """
+                    mkdir -p /run/only-%1$s/cli-plugins
+                    ln -s "$(docker info -f '{{range .ClientInfo.Plugins}}{{if eq .Name "%1$s"}}{{.Path}}{{end}}{{end}}')" /run/only-%1$s/cli-plugins/
+                    DOCKER_CONFIG=/run/only-%1$s unshare -m sh -c '
+                        for plugins in /usr/lib*/docker/cli-plugins; do [ ! -d $plugins ] || mount -t tmpfs none $plugins; done
+                        exec helm-free-deploy/bootstrap.sh'
+                    """.formatted(there));
+
+            assertThat(ended.exit()).as(ended.said()).isOne();
+            assertThat(ended.said())
+                    .contains("Docker has no " + (there.equals("compose") ? "buildx" : "compose"), "nothing was changed")
+                    .containsPattern("apt install docker-|Docker's own packages");
+            Matcher named = Pattern.compile("apt install (docker-\\S+)").matcher(ended.said());
+            while (named.find()) {
+                nodes.first().sh("apt-cache show " + named.group(1));
+            }
+        }
+    }
+
+    @Test
+    @Order(3)
+    void whatWasToldToReloadIsStartedAgainAfterACrash(Nodes nodes) throws Exception {
+        DockerHost host = nodes.first();
+        String bootstrap = "sudo helm-free-deploy/bootstrap.sh";
+        host.sh("sed -i 's/^PROFILES=.*/PROFILES=\"edge observability\"/' /etc/bolabaden/node.env");
+        try {
+            assertThat(nodes.reader().type(host, bootstrap + " --dry-run")).containsPattern("pull the images.* grafana/loki");
+            // The hosts have no images of these.
+            host.sh("""
+                    echo services: >/etc/bolabaden/compose.override.yaml
+                    printf '  %s: {profiles: !override [never]}\\n' loki alloy grafana >>/etc/bolabaden/compose.override.yaml
+                    """);
+            nodes.reader().type(host, bootstrap);
+            host.sh("echo '#' | tee -a /etc/bolabaden/haproxy/base.cfg /etc/bolabaden/prometheus/outrider.rules.yml");
+
+            assertThat(nodes.reader().type(host, bootstrap))
+                    .containsPattern("reload (haproxy prometheus|prometheus haproxy)")
+                    .doesNotContain("nothing to do", "nothing was changed");
+
+            for (String what : List.of("haproxy", "prometheus")) {
+                String pid = "docker inspect -f '{{.State.Pid}}' bolabaden-" + what + "-1";
+                String before = host.sh(pid);
+                host.sh("kill -9 " + before);
+                await(what).atMost(Duration.ofMinutes(1)).until(() -> !List.of(before, "0\n").contains(host.sh(pid)));
+            }
+        } finally {
+            host.sh("""
+                    sed -i 's/^PROFILES=.*/PROFILES="edge"/' /etc/bolabaden/node.env
+                    rm -f /etc/bolabaden/compose.override.yaml
+                    docker rm -f bolabaden-prometheus-1
+                    """);
+            nodes.reader().type(host, bootstrap);
+        }
     }
 
     @Test
@@ -70,6 +138,7 @@ class UpFromTheManual {
     @Test
     @Order(2)
     void theDebianPackageWritesTheFileThatHaproxysPackageLeft(Nodes nodes) throws Exception {
+        assumeFalse(Nodes.JVM, "the package has the native executable");
         String given = Guide.section("Without Docker").steps().stream()
                 .flatMap(String::lines)
                 .filter(line -> line.startsWith("sudo chown"))
@@ -117,7 +186,7 @@ class UpFromTheManual {
         DockerHost host = nodes.first();
 
         Debian.Ended asked = nodes.reader().tries(host, "sudo helm-free-deploy/upgrade.sh 2>&1");
-        assertThat(asked.said()).contains("no other node has all that it serves", "upgrade.sh --anyway");
+        assertThat(asked.said()).contains("no other node has all that it serves", "for less than a second", "upgrade.sh --anyway");
         assertThat(asked.exit()).isNotZero();
 
         // As older versions have it: it lets no other Traefik to its ports.
@@ -187,6 +256,23 @@ class UpFromTheManual {
                     .hasLineCount(5)
                     .doesNotContain("unhealthy", "starting");
             assertThat(nodes.redis(host, "PING")).contains("PONG");
+        }
+    }
+
+    @Test
+    @Order(9)
+    void aSentinelWithAPasswordIsHealthy(Nodes nodes) throws Exception {
+        DockerHost host = nodes.node(3);
+        String sentinel = "docker exec bolabaden-sentinel-1 redis-cli -h " + host.address() + " -p 26379 ";
+        host.sh(sentinel + "ACL SETUSER default '>own'");
+        try {
+            assertThat(host.run(sentinel + "PING").said()).contains("NOAUTH");
+            host.sh("""
+                    check=$(docker inspect -f '{{index .Config.Healthcheck.Test 1}}' bolabaden-sentinel-1)
+                    docker exec bolabaden-sentinel-1 sh -c "$check"
+                    """);
+        } finally {
+            host.sh(sentinel + "-a own ACL SETUSER default nopass");
         }
     }
 }
