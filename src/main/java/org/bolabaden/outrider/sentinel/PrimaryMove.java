@@ -252,7 +252,8 @@ final class PrimaryMove {
         try {
             return answer.toCompletableFuture().get(LONGEST_ASKING.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failed) {
-            throw new Failed(ConnectionError.why(Optional.ofNullable(failed.getCause()).orElse(failed)));
+            throw new Failed(
+                    ConnectionError.why(Optional.ofNullable(failed.getCause()).orElse(failed)));
         } catch (TimeoutException silent) {
             throw new Failed("no answer within " + LONGEST_ASKING.toSeconds() + " s");
         }

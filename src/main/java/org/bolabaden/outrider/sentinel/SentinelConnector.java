@@ -84,7 +84,9 @@ public class SentinelConnector implements InboundConnector {
         RedisConnector dialer =
                 new RedisConnector(loop.owner(), fileWorkers, names, LARGEST_ANSWER, new OpenServers(events));
         sessions = new Sessions(
-                dialer, new SentinelSet(dialer, names, buffer, clock, events), new RoleSet(dialer, names, buffer, clock));
+                dialer,
+                new SentinelSet(dialer, names, buffer, clock, events),
+                new RoleSet(dialer, names, buffer, clock));
     }
 
     /**

@@ -98,7 +98,11 @@ class FailuresOfThreeHosts {
                 .filter(Request::failed)
                 .forEach(visit -> System.out.printf(
                         "failures: %+d ms, for %d ms: %s at %s: %s%n",
-                        visit.began() - outcome.happened(), visit.took(), visit.site(), visit.address(), visit.outcome()));
+                        visit.began() - outcome.happened(),
+                        visit.took(),
+                        visit.site(),
+                        visit.address(),
+                        visit.outcome()));
     }
 
     @Test

@@ -48,7 +48,12 @@ final class Nodes implements Cluster, AutoCloseable {
             checkout = hosts.directory().resolve("outrider");
             Debian.succeed(60, "git", "clone", "-q", ".", checkout.toString());
             // So that no host has to build it.
-            Debian.succeed(30, "cp", "-r", built.toString(), Files.createDirectory(checkout.resolve("target")).toString());
+            Debian.succeed(
+                    30,
+                    "cp",
+                    "-r",
+                    built.toString(),
+                    Files.createDirectory(checkout.resolve("target")).toString());
             reader = new Reader(checkout, hosts.directory().resolve("hosts"));
         } catch (IOException failed) {
             throw new AssertionError(failed);

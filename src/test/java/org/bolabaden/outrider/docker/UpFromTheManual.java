@@ -33,7 +33,8 @@ class UpFromTheManual {
                         "would do this", "build Outrider's image", ". start ", "will do this", "where to look");
         // The page itself, and no redirect.
         assertThat(nodes.saidAtFirst().getLast()).contains("served by ");
-        assertThat(nodes.reader().type(nodes.first(), "sudo outrider version")).containsIgnoringCase(Nodes.JVM ? "jvm" : "native");
+        assertThat(nodes.reader().type(nodes.first(), "sudo outrider version"))
+                .containsIgnoringCase(Nodes.JVM ? "jvm" : "native");
     }
 
     @Test
@@ -50,7 +51,8 @@ class UpFromTheManual {
 
             assertThat(ended.exit()).as(ended.said()).isOne();
             assertThat(ended.said())
-                    .contains("Docker has no " + (there.equals("compose") ? "buildx" : "compose"), "nothing was changed")
+                    .contains(
+                            "Docker has no " + (there.equals("compose") ? "buildx" : "compose"), "nothing was changed")
                     .containsPattern("apt install docker-|Docker's own packages");
             Matcher named = Pattern.compile("apt install (docker-\\S+)").matcher(ended.said());
             while (named.find()) {
@@ -66,7 +68,8 @@ class UpFromTheManual {
         String bootstrap = "sudo helm-free-deploy/bootstrap.sh";
         host.sh("sed -i 's/^PROFILES=.*/PROFILES=\"edge observability\"/' /etc/bolabaden/node.env");
         try {
-            assertThat(nodes.reader().type(host, bootstrap + " --dry-run")).containsPattern("pull the images.* grafana/loki");
+            assertThat(nodes.reader().type(host, bootstrap + " --dry-run"))
+                    .containsPattern("pull the images.* grafana/loki");
             // The hosts have no images of these.
             host.sh("""
                     echo services: >/etc/bolabaden/compose.override.yaml
@@ -83,7 +86,9 @@ class UpFromTheManual {
                 String pid = "docker inspect -f '{{.State.Pid}}' bolabaden-" + what + "-1";
                 String before = host.sh(pid);
                 host.sh("kill -9 " + before);
-                await(what).atMost(Duration.ofMinutes(1)).until(() -> !List.of(before, "0\n").contains(host.sh(pid)));
+                await(what)
+                        .atMost(Duration.ofMinutes(1))
+                        .until(() -> !List.of(before, "0\n").contains(host.sh(pid)));
             }
         } finally {
             host.sh("""
@@ -186,7 +191,8 @@ class UpFromTheManual {
         DockerHost host = nodes.first();
 
         Debian.Ended asked = nodes.reader().tries(host, "sudo helm-free-deploy/upgrade.sh 2>&1");
-        assertThat(asked.said()).contains("no other node has all that it serves", "for less than a second", "upgrade.sh --anyway");
+        assertThat(asked.said())
+                .contains("no other node has all that it serves", "for less than a second", "upgrade.sh --anyway");
         assertThat(asked.exit()).isNotZero();
 
         // As older versions have it: it lets no other Traefik to its ports.

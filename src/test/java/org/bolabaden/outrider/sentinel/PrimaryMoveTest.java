@@ -177,7 +177,8 @@ class PrimaryMoveTest {
 
     @Test
     void writesGoOnWhenTheSentinelsRefuse() throws Exception {
-        try (RedisFleet fleet = RedisFleet.in(directory).redis("replica-priority 0").start();
+        try (RedisFleet fleet =
+                        RedisFleet.in(directory).redis("replica-priority 0").start();
                 FollowingStage following = FollowingStage.of(directory, fleet);
                 Writer writer = new Writer(fleet.primary())) {
             RedisProcess old = fleet.primary();

@@ -80,9 +80,12 @@ class ReplyParserTest {
     @Test
     void anOffsetCountsOfAPrimaryAndOfAReplicaThatIsConnected() {
         assertThat(ReplyParser.offset(List.of("master", "3129659", ""))).hasValue(3129659);
-        assertThat(ReplyParser.offset(List.of("slave", OLD.host(), "6379", "connected", "31"))).hasValue(31);
-        assertThat(ReplyParser.offset(List.of("slave", OLD.host(), "6379", "sync", "31"))).isEmpty();
-        assertThat(ReplyParser.offset(List.of("slave", OLD.host(), "6379", "connected"))).isEmpty();
+        assertThat(ReplyParser.offset(List.of("slave", OLD.host(), "6379", "connected", "31")))
+                .hasValue(31);
+        assertThat(ReplyParser.offset(List.of("slave", OLD.host(), "6379", "sync", "31")))
+                .isEmpty();
+        assertThat(ReplyParser.offset(List.of("slave", OLD.host(), "6379", "connected")))
+                .isEmpty();
         assertThat(ReplyParser.offset(List.of("master", "9".repeat(20)))).isEmpty();
     }
 
