@@ -55,7 +55,7 @@ class FailuresOfThreeHosts {
     void allAreUpgradedOneAfterTheOther() throws Exception {
         // A new version of everything, as compose sees it.
         nodes.node(1)
-                .sh("sed -i -E 's/stop_grace_period: (.)0s/stop_grace_period: \\11s/' %s/helm-free-deploy/compose.yaml"
+                .sh("sed -i 's/^  restart: always$/&\\n  labels: {version: next}/' %s/helm-free-deploy/compose.yaml"
                         .formatted(nodes.checkout()));
 
         nodes.visitEvery(IN_A_CROWD);
@@ -63,6 +63,8 @@ class FailuresOfThreeHosts {
                 .happens(() -> {
                     for (DockerHost node : nodes.three()) {
                         nodes.reader().type(node, "sudo helm-free-deploy/upgrade.sh 2>&1");
+                        assertThat(node.sh("docker ps -q --filter label=version=next"))
+                                .hasLineCount(5);
                         nodes.awaitWell();
                     }
                 })
