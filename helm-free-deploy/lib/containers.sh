@@ -240,6 +240,17 @@ keep_only() { # SERVICE CONTAINER
     if [[ $(seen "$2" 6) =~ ^bolabaden-$1-([2-9]|[0-9]{2,})$ ]]; then docker rename "$2" "bolabaden-$1-1"; fi
 }
 
+# Compose gives up at once on a container that counts as unhealthy, as one does whose checks were late while the host built an image.
+up_until_healthy() {
+    local until=$((SECONDS + 180))
+    while ! compose up -d --remove-orphans --wait --wait-timeout $((until - SECONDS)); do
+        look
+        if ! grep -q '(unhealthy)$' <<<"$SEEN" || [ $((until - SECONDS)) -lt 20 ]; then return 1; fi
+        say "waiting for the next health check of $(awk '/\(unhealthy\)$/ { printf "%s ", $2 }' <<<"$SEEN")"
+        sleep 10
+    done
+}
+
 # Whatever fails here is said here: its caller asks for the outcome, and bash then goes on after an error.
 start_containers() {
     local service before=$FAILED
@@ -253,8 +264,7 @@ start_containers() {
         if running_here "$service"; then keep_only "$service" "$(container_of "$service")" || return 1; fi
         if [[ ${PLANNED[$service]:-} =~ ^re(place|start)$ ]] && running_here "$service"; then roll "$service" || return 1; fi
     done
-    if ! compose up -d --remove-orphans --wait --wait-timeout 180; then
-        look
+    if ! up_until_healthy; then
         for service in "${SERVICES[@]}"; do
             if [[ $(grep "^$(container_of "$service") " <<<"$SEEN") =~ \ running\ .*(unhealthy|starting)\)$ ]] || ! running_here "$service"; then
                 fail "$service is not healthy" "see why: cd $HERE && docker compose logs --tail 20 $service; then run this again"

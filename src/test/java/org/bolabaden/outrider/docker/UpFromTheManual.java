@@ -186,6 +186,30 @@ class UpFromTheManual {
     }
 
     @Test
+    @Order(3)
+    void aContainerThatIsUnhealthyForAWhileIsWaitedFor(Nodes nodes) throws Exception {
+        DockerHost host = nodes.first();
+        String bootstrap = "sudo helm-free-deploy/bootstrap.sh 2>&1";
+        host.sh("""
+                echo 'services: {outrider: {healthcheck: {test: [CMD, test, "!", -e, /etc/bolabaden/late], interval: 1s, retries: 1, start_period: 0s}}}' \\
+                    >/etc/bolabaden/compose.override.yaml
+                touch /etc/bolabaden/late
+                """);
+        try {
+            assertThat(nodes.reader().type(host, """
+                    set -o pipefail
+                    %s | while read -r line; do
+                        echo "$line"
+                        case $line in *'waiting for the next health check'*) rm -f /etc/bolabaden/late ;; esac
+                    done
+                    """.formatted(bootstrap))).contains("health check of outrider", "where to look");
+        } finally {
+            host.sh("rm -f /etc/bolabaden/late /etc/bolabaden/compose.override.yaml");
+            nodes.reader().type(host, bootstrap);
+        }
+    }
+
+    @Test
     @Order(4)
     void aHostAloneIsUpgradedWhenThatIsAgreedTo(Nodes nodes) throws Exception {
         DockerHost host = nodes.first();
