@@ -76,7 +76,7 @@ services:
     # The group of HAProxy's sockets.
     group_add: ["99"]
     ulimits: {nofile: {soft: 65536, hard: 65536}}
-    mem_limit: 512m
+    mem_limit: 768m
     secrets: [redis_password]
     volumes:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}", target: /etc/bolabaden, read_only: true, bind: {create_host_path: false}}

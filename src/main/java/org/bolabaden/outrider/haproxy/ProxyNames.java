@@ -2,6 +2,7 @@ package org.bolabaden.outrider.haproxy;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -47,16 +48,18 @@ final class ProxyNames {
         return names;
     }
 
+    /** The lines that begin a section or disable one, outside of conditions. */
     private static String unconditional(String configuration) {
         List<String> lines = new ArrayList<>();
         int conditions = 0;
-        for (String raw : configuration.lines().toList()) {
-            String line = raw.strip();
+        for (Iterator<String> all = configuration.lines().iterator(); all.hasNext(); ) {
+            String line = all.next().strip();
             if (line.startsWith(".if")) {
                 conditions++;
             } else if (line.startsWith(".endif")) {
                 conditions--;
-            } else if (conditions == 0) {
+            } else if (conditions == 0
+                    && (line.startsWith("disabled") || UserSections.begins(UserSections.firstWord(line)))) {
                 lines.add(line);
             }
         }

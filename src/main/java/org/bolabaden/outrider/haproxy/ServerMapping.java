@@ -1,9 +1,12 @@
 package org.bolabaden.outrider.haproxy;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.HostName;
@@ -19,9 +22,12 @@ import org.bolabaden.outrider.registry.ServiceName;
 record ServerMapping(Map<ServiceName, String> backends, Map<BackendId, ServerRef> servers) {
     static final ServerMapping NONE = new ServerMapping(Map.of(), Map.of());
 
+    private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
+
     ServerMapping {
-        backends = Map.copyOf(backends);
-        servers = Map.copyOf(servers);
+        // Not Map.copyOf, for the reason in ActualState.
+        backends = Collections.unmodifiableMap(new HashMap<>(backends));
+        servers = Collections.unmodifiableMap(new HashMap<>(servers));
     }
 
     /**
@@ -40,7 +46,7 @@ record ServerMapping(Map<ServiceName, String> backends, Map<BackendId, ServerRef
     static boolean isOurs(String server) {
         int colon = server.lastIndexOf(':');
         return colon > 0
-                && server.substring(colon + 1).matches("[1-9][0-9]{0,4}")
+                && PORT.matcher(server).region(colon + 1, server.length()).matches()
                 && HostName.isValid(server.substring(0, colon));
     }
 }

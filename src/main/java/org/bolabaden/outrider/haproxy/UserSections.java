@@ -55,7 +55,8 @@ public final class UserSections {
         return sections;
     }
 
-    private static String firstWord(String line) {
+    /** Of a line that is stripped. */
+    static String firstWord(String line) {
         int end = 0;
         while (end < line.length() && line.charAt(end) != ' ' && line.charAt(end) != '\t') {
             end++;

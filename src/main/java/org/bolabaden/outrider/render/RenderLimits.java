@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * What one rendering may take. A runaway loop in a user's template shall cost its own output, not the process: the native
- * executable has a heap of 256 MiB, which a text is held in about twice.
+ * executable has a heap of 320 MiB, which a text is held in about twice.
  *
  * @param bytes of the rendered text in UTF-8
  * @param time of a processor, from the first expression to the last

@@ -260,6 +260,7 @@ class SidecarWiring {
         StageMetrics.register(stages, engine, meters);
         series = StageMetrics.series(stages, traefikMetrics);
 
+        all.add(new YoungHeap());
         haproxy.ifPresent(all::add);
         all.addAll(List.of(outputs, health, healthEvents, primaries, feedback, recentChecks, engine, witnesses));
         haproxy.map(HaproxyStage::passiveChecks).ifPresent(all::add);

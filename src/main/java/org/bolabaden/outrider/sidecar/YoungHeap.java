@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.sidecar;
+
+import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.registry.Stage;
+import org.graalvm.nativeimage.RuntimeOptions;
+
+/**
+ * Lets the native executable's heap for new objects grow with the registry. It is resident whole, so that it begins at 1 % of
+ * the heap; but each collection of it looks through all that is old, which with 5,000 services was half of all time.
+ *
+ * <p>By the share, since the size cannot be changed after the start. An {@code -Xmn} goes before it.
+ */
+final class YoungHeap implements Stage {
+    private static final boolean IN_IMAGE = System.getProperty("org.graalvm.nativeimage.imagecode") != null;
+    private static final long LEAST_BYTES = 3 << 20;
+    private static final long BYTES_PER_SERVICE = 6 << 10;
+    private static final int MOST_PERCENT = 12;
+
+    @Override
+    public void configure(Configuration running) {
+        if (IN_IMAGE) {
+            RuntimeOptions.set(
+                    "MaximumYoungGenerationSizePercent",
+                    percent(
+                            running.registry().services().size(),
+                            Runtime.getRuntime().maxMemory()));
+        }
+    }
+
+    private static int percent(int services, long heapBytes) {
+        long wanted = Math.max(LEAST_BYTES, services * BYTES_PER_SERVICE);
+        return Math.clamp(Math.ceilDiv(100 * wanted, heapBytes), 1, MOST_PERCENT);
+    }
+}
