@@ -151,6 +151,7 @@ class FailuresOfThreeHosts {
                         flapping.sh("docker start www");
                         awaitVerdict(flapping, then);
                     }
+                    awaitStandingBy(flapping);
                     other.sh("docker stop www");
                 })
                 .settlesWhen(() -> othersMiss(other))
@@ -162,6 +163,19 @@ class FailuresOfThreeHosts {
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> nodes.three().stream()
                         .allMatch(one -> one.verdict(node + ":8080").equals(verdict)));
+    }
+
+    /**
+     * Until every Traefik has that backend as one to turn to. That follows the verdict by up to two seconds, which lie between two
+     * rewrites of its file; it has a passive check only while there is a spare.
+     */
+    private void awaitStandingBy(DockerHost node) {
+        String up = "(?s).*//(%s|%s):8080\":\"UP\".*".formatted(node.name(), node.address());
+        await().atMost(Duration.ofSeconds(10))
+                .during(Duration.ofMillis(500))
+                .until(() -> nodes.three().stream()
+                        .map(one -> one.sh("curl -sS http://127.0.0.1:8082/api/http/services"))
+                        .allMatch(services -> services.matches(up) && services.contains("passiveHealthCheck")));
     }
 
     @Test
