@@ -202,7 +202,8 @@ class UpFromTheManual {
                         echo "$line"
                         case $line in *'waiting for the next health check'*) rm -f /etc/bolabaden/late ;; esac
                     done
-                    """.formatted(bootstrap))).contains("health check of outrider", "where to look");
+                    """.formatted(bootstrap)))
+                    .contains("health check of outrider", "where to look");
         } finally {
             host.sh("rm -f /etc/bolabaden/late /etc/bolabaden/compose.override.yaml");
             nodes.reader().type(host, bootstrap);
