@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import org.bolabaden.outrider.files.Sha256;
@@ -35,6 +36,13 @@ final class FileContent {
         } catch (NoSuchFileException missing) {
             return Optional.empty();
         }
+    }
+
+    /** Whether both have the same bytes, or both are missing. */
+    static boolean areSame(Optional<FileContent> one, Optional<FileContent> other) {
+        return Arrays.equals(
+                one.map(content -> content.bytes).orElse(null),
+                other.map(content -> content.bytes).orElse(null));
     }
 
     byte[] bytes() {

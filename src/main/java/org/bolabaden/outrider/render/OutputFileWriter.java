@@ -19,7 +19,7 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
     WrittenOutput commit(OutputAction.Due due, AtomicFile.Pending pending) throws IOException {
         Path output = due.rendered().output();
         // Checks take a while, and what an operator saved meanwhile is not ours to overwrite.
-        if (!fingerprint(FileContent.read(output)).equals(fingerprint(due.disk()))) {
+        if (!FileContent.areSame(FileContent.read(output), due.disk())) {
             throw new FileSystemException(
                     output.toString(), null, "it was changed by somebody else while the new text was checked");
         }
@@ -34,10 +34,6 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
         }
         OutputRecord after = before.wrote(due.rendered(), clock.instant());
         return new WrittenOutput(due.rendered(), before, after, due.disk(), true);
-    }
-
-    private static Optional<String> fingerprint(Optional<FileContent> content) {
-        return content.map(FileContent::fingerprint);
     }
 
     private OutputRecord kept(OutputAction.Due due) {

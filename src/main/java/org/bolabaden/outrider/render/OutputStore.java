@@ -122,7 +122,7 @@ public final class OutputStore {
                 content,
                 OutputHistory.ours(
                         record.history(),
-                        content.fingerprint(),
+                        ours.fingerprint(),
                         ours.structure(),
                         clock.instant(),
                         extension(ours.output())));
