@@ -45,8 +45,6 @@ begin() { # NAME COMMAND...
     trap end_what_runs EXIT
 }
 
-is_begun() { [ -n "${begun[$1]:-}" ]; }
-
 await() { # NAME
     tail -n +1 -s 0.2 --pid="${begun[$1]}" -f "target/verify-$1.meanwhile.log"
     grep -q '^0 ' "target/.verify-$1.end"
