@@ -35,4 +35,15 @@ prepare_native_kit() {
     chmod +x "$tools/mvn"
     JDK25=$(find_jdk javac) PATH=$tools:$PATH $setup "$NATIVE_KIT" || return
     rm -r "$tools"
+    fit_kit_to_jdk
 }
+
+# The kit's libraries are those of JDK 25.0.3, which renamed a native method of java.io.Console. conda-forge's JDK is older.
+fit_kit_to_jdk() (
+    if ! "$NATIVE_KIT/jdk/bin/javap" -p java.io.Console | grep 'native boolean istty' >/dev/null; then return; fi
+    cd "$NATIVE_KIT/clib" || return
+    gcc -O2 -fPIC -x c -c -o istty.o - <<'C' && ar rs libjava.a istty.o
+#include <unistd.h>
+unsigned char Java_java_io_Console_istty(void *env, void *type) { return isatty(0) && isatty(1); }
+C
+)
