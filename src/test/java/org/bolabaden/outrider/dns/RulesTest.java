@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.bolabaden.outrider.dns.Change.Purpose;
 import org.bolabaden.outrider.dns.SetPlan.Standing;
 import org.bolabaden.outrider.registry.DnsSettings.RecordType;
@@ -184,5 +185,42 @@ class RulesTest {
                 .isEqualTo(Duration.ofSeconds(302));
         assertThat(ProviderBackoff.after(9, Optional.of(Duration.ofSeconds(1)), 0.5))
                 .isEqualTo(Duration.ofMinutes(1));
+    }
+
+    @Test
+    void aRecordOfAnotherNodeThatIsProxiedOtherwiseIsToldSinceItDecidesForAllOfItsName() {
+        ZoneRecord own = record("a", "203.0.113.1", OwnerTag.of("node1"));
+        InetAddress theirs = InetAddress.ofLiteral("203.0.113.2");
+        ZoneRecord proxied = new ZoneRecord("b", KEY, theirs, 1, true, OwnerTag.of("node2"));
+        ZoneRecord elsewhere = new ZoneRecord(
+                "b", new RecordKey("api.example.org", RecordType.A), theirs, 1, true, OwnerTag.of("node2"));
+
+        assertThat(plan(PRESENT, false, own, proxied).standing().isRight()).isFalse();
+        assertThat(plan(PRESENT, false, own, proxied).reason()).contains("that of node2 is proxied");
+        assertThat(plan(PRESENT, false, own, elsewhere).standing()).isEqualTo(Standing.PUBLISHED);
+        assertThat(plan(WITHDRAWN, false, own, elsewhere).standing()).isEqualTo(Standing.LAST);
+    }
+
+    @Test
+    void aNameThatIsACnameGetsNoAddress() {
+        SetPlan plan = plan(PRESENT, false);
+
+        assertThat(plan.beside(Set.of(KEY.name())).standing()).isEqualTo(Standing.REFUSED);
+        assertThat(plan.beside(Set.of("api.example.org"))).isEqualTo(plan);
+    }
+
+    @Test
+    void aDeadPeersRecordIsAnnouncedBeforeItGoes() {
+        ZoneRecord own = record("a", "203.0.113.1", OwnerTag.of("node1"));
+        DesiredRecords wanted = new DesiredRecords("node1", Map.of(KEY, PRESENT), 60, false, false, Set.of("node2"));
+        Function<OwnerTag, Purpose> next =
+                mark -> ZonePlanner.plan(wanted, List.of(own, record("b", "203.0.113.2", mark)))
+                        .getFirst()
+                        .changes()
+                        .getFirst()
+                        .purpose();
+
+        assertThat(next.apply(OwnerTag.of("node2"))).isEqualTo(Purpose.ANNOUNCE_PEER);
+        assertThat(next.apply(OwnerTag.of("node2").leaving(true))).isEqualTo(Purpose.WITHDRAW_PEER);
     }
 }

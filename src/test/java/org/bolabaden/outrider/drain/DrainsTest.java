@@ -200,4 +200,12 @@ class DrainsTest {
                     .contains(forced);
         }
     }
+
+    @Test
+    void ofTwoDrainsOnlyTheOneWhoseTimeIsOverEnds() {
+        Drain stays = forGood(new DrainTarget.OfNode(TWO.node()));
+        Drains both = Drains.NONE.with(stays).with(drain(NODE1, Optional.of(NOW), false, "here"));
+
+        assertThat(both.at(NOW.plusSeconds(1))).isEqualTo(Drains.NONE.with(stays));
+    }
 }

@@ -134,4 +134,11 @@ class TargetParserTest {
         assertThat(new TargetParser(REGISTRY, Optional.of(DrainTarget.Kind.SERVICE)).find("gone", drains))
                 .isInstanceOf(TargetParser.Unknown.class);
     }
+
+    @Test
+    void aMistypedServiceIsAnsweredWithTheOneThatIsMeant() {
+        assertThat(TargetParser.noService("sitte", REGISTRY))
+                .isEqualTo("no service or alias 'sitte' in the registry; did you mean 'site'?");
+        assertThat(TargetParser.noService("shop.bolabaden.org", REGISTRY)).doesNotContain("did you mean");
+    }
 }

@@ -174,4 +174,12 @@ class BackendHealthTest {
         assertThat(cleared.verdict()).isEqualTo(before.verdict());
         assertThat(cleared.silence()).isEmpty();
     }
+
+    @Test
+    void theAnswerIsThatOfTheLastCheck() {
+        ProbeResult login =
+                new ProbeResult(at(1), new ProbeResult.Timings(0, 0, 0, 0, 0), Optional.empty(), Optional.empty(), 401);
+
+        assertThat(up().after(login, at(1), GUARDED).answer()).isEqualTo(401);
+    }
 }

@@ -79,4 +79,12 @@ class CheckIntervalTest {
     void aSuspectedBackendIsAskedTwiceAsOftenAsOneThatIsUp() {
         assertThat(CADENCE.delay(new State.Suspected(), LONG, INTERVAL, 0)).isEqualTo(Duration.ofSeconds(1));
     }
+
+    @Test
+    void aContainerThatLeftIsLookedForFastOnlyWhileItMayBeMadeAnew() {
+        assertThat(CADENCE.delay(new State.Absent(), Duration.ofSeconds(9), INTERVAL, 0))
+                .isEqualTo(Duration.ofMillis(250));
+        assertThat(CADENCE.delay(new State.Absent(), Duration.ofSeconds(10), INTERVAL, 0))
+                .isEqualTo(INTERVAL);
+    }
 }

@@ -6,6 +6,9 @@ import static org.bolabaden.outrider.plan.Situation.local;
 import static org.bolabaden.outrider.plan.Situation.peer;
 
 import java.time.Duration;
+import java.time.Instant;
+import org.bolabaden.outrider.drain.DrainTarget;
+import org.bolabaden.outrider.drain.Drains;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.registry.Backend;
@@ -106,5 +109,56 @@ class MaintenanceTest {
         assertThat(down.service("database").allMuted()).isEmpty();
         assertThat(down.server(ONE).serving()).isTrue();
         assertThat(up.service("site").allMuted()).isEmpty();
+    }
+
+    @Test
+    void aWindowIsAReasonToPlanAgainWhenItCloses() {
+        Instant end = Situation.NOW.plusSeconds(3_600);
+
+        assertThat(new Situation()
+                        .serviceWindow("site", Mode.MUTE)
+                        .up(ONE)
+                        .decide()
+                        .again())
+                .contains(end);
+        assertThat(new Situation()
+                        .nodeWindow("node1", Mode.MUTE)
+                        .up(ONE)
+                        .decide()
+                        .again())
+                .contains(end);
+    }
+
+    @Test
+    void aWindowThatMutesAServiceDrainsNothingOfIt() {
+        Situation situation = new Situation()
+                .serviceWindow("site", Mode.MUTE)
+                .nodeWindow("node1", Mode.MUTE)
+                .up(ONE, TWO);
+
+        assertThat(situation.server(ONE).reason()).doesNotContain("maintenance");
+    }
+
+    @Test
+    void troubleWithANodeIsExpectedWhileItIsDrainedOrInItsWindow() {
+        Situation situation = new Situation()
+                .nodeWindow("node1", Mode.MUTE)
+                .drained(new DrainTarget.OfNode(TWO.node()), false)
+                .up(ONE, TWO, HERE);
+
+        assertThat(situation.mutes().reason(ONE.node())).contains(OPEN);
+        assertThat(situation.mutes().reason(TWO.node()).orElseThrow()).contains("new kernel");
+        assertThat(situation.mutes().reason(HERE.node())).isEmpty();
+    }
+
+    @Test
+    void aServiceThatOthersDependOnIsNoPlannedSilence() {
+        Situation situation =
+                new Situation().dependsOn("site", "base").up(ONE).down(TestBackends.peer("base", "node1", 80));
+
+        assertThat(situation.mutes().reason(ONE)).isPresent();
+        assertThat(EventSilences.planned(situation.registry(), Drains.NONE, Situation.NOW)
+                        .reason(ONE))
+                .isEmpty();
     }
 }
