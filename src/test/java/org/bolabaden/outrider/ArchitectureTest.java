@@ -38,7 +38,7 @@ class ArchitectureTest {
         Map<String, Set<String>> map = new LinkedHashMap<>();
         map.put("observe", Set.of());
         map.put("process", Set.of());
-        map.put("systemd", imports("process"));
+        map.put("systemd", imports("process observe"));
         map.put("files", imports("observe"));
         map.put("secret", imports("observe"));
         map.put("registry", imports("files secret observe"));

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
+import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.registry.DistributionSettings;
 import org.bolabaden.outrider.registry.Stage;
 import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
@@ -39,8 +40,7 @@ public final class DistributionStage implements Stage {
     private final EventSink events;
     private final InstantSource clock;
     private final WorkRounds rounds = new WorkRounds();
-    private final Thread thread;
-    private final Heartbeat pulse;
+    private final Worker worker;
     private final AtomicLong updated = new AtomicLong();
     private final AtomicLong unchanged = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
@@ -49,6 +49,8 @@ public final class DistributionStage implements Stage {
     private volatile Optional<Instant> lastSuccess;
     private volatile Set<Path> conflicts = Set.of();
     private volatile Runnable changed = () -> {};
+    // Of its thread.
+    private long lastLook;
 
     /** Reads something that is configured. */
     @FunctionalInterface
@@ -62,8 +64,13 @@ public final class DistributionStage implements Stage {
         this.pull = new Pull(DistributionSettings.home(stateDir), System.getenv());
         this.events = events;
         this.clock = clock;
-        this.thread = Thread.ofPlatform().daemon().name("distribution").unstarted(this::run);
-        this.pulse = new Heartbeat(thread, LONGEST_TURN);
+        this.worker = new Worker(
+                "distribution",
+                LONGEST_TURN,
+                SLICE,
+                Duration.ofSeconds(1),
+                this::turn,
+                bug -> failed("looking at the files failed: " + bug));
         this.lastSuccess = pull.here().map(Pull.Here::at);
         read();
         if (settings.git().isPresent() && pull.here().isEmpty()) {
@@ -102,12 +109,12 @@ public final class DistributionStage implements Stage {
     @Override
     public void start() {
         rounds.ask();
-        thread.start();
+        worker.start();
     }
 
     @Override
     public Stream<Heartbeat> heartbeats() {
-        return Stream.of(pulse);
+        return Stream.of(worker.heartbeat());
     }
 
     /** The files changed, and distribution.yaml may be one of them. */
@@ -115,7 +122,7 @@ public final class DistributionStage implements Stage {
         DistributionSettings before = settings;
         read();
         if (!settings.equals(before)) {
-            rounds.ask();
+            ask();
         }
     }
 
@@ -125,7 +132,7 @@ public final class DistributionStage implements Stage {
             return;
         }
         try {
-            rounds.await(rounds.ask(), LONGEST_FETCH);
+            rounds.await(ask(), LONGEST_FETCH);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
@@ -168,26 +175,26 @@ public final class DistributionStage implements Stage {
         }
     }
 
-    private void run() {
-        try {
-            long begun = System.nanoTime();
-            while (!Thread.currentThread().isInterrupted()) {
-                pulse.beat();
-                lookForConflicts();
-                Optional<Duration> interval = settings.git().map(DistributionSettings.Git::interval);
-                Duration passed = Duration.ofNanos(System.nanoTime() - begun);
-                Duration left = interval.map(every -> every.minus(passed)).orElse(SLICE);
-                boolean asked = rounds.awaitAsked(left.compareTo(SLICE) < 0 ? left : SLICE);
-                boolean due = interval.isPresent()
-                        && System.nanoTime() - begun >= interval.get().toNanos();
-                if (asked || due) {
-                    begun = System.nanoTime();
-                    rounds.run(this::look);
-                }
-            }
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
+    private long ask() {
+        long round = rounds.ask();
+        worker.wake();
+        return round;
+    }
+
+    private Duration turn() {
+        lookForConflicts();
+        if (rounds.isAsked() || !untilDue().isPositive()) {
+            lastLook = System.nanoTime();
+            rounds.run(this::look);
         }
+        Duration left = untilDue();
+        return left.compareTo(SLICE) < 0 ? left : SLICE;
+    }
+
+    private Duration untilDue() {
+        return settings.git()
+                .map(git -> git.interval().minusNanos(System.nanoTime() - lastLook))
+                .orElse(SLICE);
     }
 
     private void look() {
@@ -263,12 +270,7 @@ public final class DistributionStage implements Stage {
     /** Ends what is under way, and looks no more. */
     @Override
     public void close() {
-        thread.interrupt();
         pull.close();
-        try {
-            thread.join(Duration.ofSeconds(1));
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        worker.close();
     }
 }

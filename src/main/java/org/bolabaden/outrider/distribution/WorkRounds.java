@@ -14,7 +14,6 @@ final class WorkRounds {
     /** Asks for a round; its number. */
     synchronized long ask() {
         wanted = begun + 1;
-        notifyAll();
         return wanted;
     }
 
@@ -31,16 +30,8 @@ final class WorkRounds {
         return done >= number;
     }
 
-    /**
-     * Waits until a round is asked for.
-     *
-     * @return whether one is; else the time is over
-     */
-    synchronized boolean awaitAsked(Duration longest) throws InterruptedException {
-        long end = System.nanoTime() + longest.toNanos();
-        for (long left = millisUntil(end); wanted <= begun && left > 0; left = millisUntil(end)) {
-            wait(left);
-        }
+    /** Whether a round is asked for that has not begun. */
+    synchronized boolean isAsked() {
         return wanted > begun;
     }
 

@@ -103,20 +103,27 @@ public final class Worker implements AutoCloseable {
         news.drainPermits();
     }
 
-    /** Ends after the turn at work, which is interrupted when it takes longer than the patience. */
-    @Override
-    public void close() {
+    /**
+     * Has it end after the turn at work, and waits that long for it.
+     *
+     * @return whether it has ended, or never began
+     */
+    public boolean stop(Duration longest) {
         closed = true;
         wake();
         try {
-            if (!patience.isZero() && thread.getState() != Thread.State.NEW && !thread.join(patience)) {
-                thread.interrupt();
-            } else if (patience.isZero()) {
-                thread.interrupt();
-            }
-        } catch (InterruptedException stop) {
-            thread.interrupt();
+            return thread.getState() == Thread.State.NEW || thread.join(longest);
+        } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Ends after the turn at work, which is interrupted when it takes longer than the patience. */
+    @Override
+    public void close() {
+        if (!stop(patience)) {
+            thread.interrupt();
         }
     }
 }

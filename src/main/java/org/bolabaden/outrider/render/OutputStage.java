@@ -7,14 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
+import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.registry.NodeSettings;
@@ -29,17 +27,15 @@ import org.jspecify.annotations.Nullable;
 public final class OutputStage implements Stage {
     // Users' commands have half a minute each, and so has the proof of a reload.
     private static final Duration LONGEST_ROUND = Duration.ofMinutes(5);
-    private static final long JOIN_MILLIS = 3_000;
-    private static final long LAST_MILLIS = 1_000;
+    private static final Duration FOR_THE_ROUND = Duration.ofSeconds(3);
+    private static final Duration WITHOUT_COMMANDS = Duration.ofSeconds(1);
 
     private final Outputs outputs;
     private final EventSink events;
     private final LongConsumer delivered;
     private final TraefikBeside traefik;
-    private final Thread thread;
-    private final Heartbeat pulse;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final Worker worker;
+    private final Object lock = new Object();
     private volatile List<OutputStatus> statuses = List.of();
 
     // Of its thread.
@@ -51,7 +47,6 @@ public final class OutputStage implements Stage {
             new RenderSchedule(System.nanoTime(), RenderSchedule.NEVER, RenderSchedule.NEVER, false, true);
     private boolean forced;
     private List<CompletableFuture<List<OutputStatus>>> waiting = new ArrayList<>();
-    private boolean stopped;
 
     /**
      * What the files shall be made of.
@@ -84,14 +79,13 @@ public final class OutputStage implements Stage {
         this.outputs = outputs;
         this.events = events;
         this.delivered = delivered;
+        this.worker = new Worker("outputs", LONGEST_ROUND, Duration.ZERO, FOR_THE_ROUND, this::turn, this::onFault);
         outputs.onValidated(this::look);
-        this.thread = Thread.ofPlatform().name("outputs").daemon().unstarted(this::run);
-        this.pulse = new Heartbeat(thread, LONGEST_ROUND);
     }
 
     @Override
     public void start() {
-        thread.start();
+        worker.start();
     }
 
     /** Wants this from now on. Never blocks. */
@@ -126,7 +120,7 @@ public final class OutputStage implements Stage {
 
     @Override
     public Stream<Heartbeat> heartbeats() {
-        return Stream.of(pulse);
+        return Stream.of(worker.heartbeat());
     }
 
     /** The user's own templates, and what they include. */
@@ -156,50 +150,26 @@ public final class OutputStage implements Stage {
     }
 
     private void locked(Runnable change) {
-        lock.lock();
-        try {
+        synchronized (lock) {
             change.run();
-            changed.signalAll();
-        } finally {
-            lock.unlock();
         }
+        worker.wake();
     }
 
-    private void run() {
-        try {
-            for (Optional<Round> round = next(); round.isPresent(); round = next()) {
-                pulse.beat();
-                render(round.get());
+    private Duration turn() {
+        Round round;
+        synchronized (lock) {
+            long left = pace.due() - System.nanoTime();
+            if (wanted == null || left > 0) {
+                return wanted == null ? RenderSchedule.COMPARING : Duration.ofNanos(left);
             }
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
+            round = new Round(wanted, forced, waiting);
+            forced = false;
+            waiting = new ArrayList<>();
+            pace = pace.ran(System.nanoTime());
         }
-    }
-
-    private Optional<Round> next() throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            while (!stopped) {
-                pulse.beat();
-                long left = pace.due() - System.nanoTime();
-                Wanted now = wanted;
-                if (now != null && left <= 0) {
-                    Round round = new Round(now, forced, waiting);
-                    forced = false;
-                    waiting = new ArrayList<>();
-                    pace = pace.ran(System.nanoTime());
-                    return Optional.of(round);
-                }
-                if (now == null) {
-                    changed.await();
-                } else {
-                    changed.awaitNanos(Math.min(left, TimeUnit.SECONDS.toNanos(10)));
-                }
-            }
-            return Optional.empty();
-        } finally {
-            lock.unlock();
-        }
+        render(round);
+        return Duration.ZERO;
     }
 
     private void tellOfLogins(Wanted now) {
@@ -230,11 +200,15 @@ public final class OutputStage implements Stage {
             }
             round.waiting().forEach(done -> done.complete(statuses));
         } catch (RuntimeException | Error fault) {
-            // A bug; the next round comes, and what is written stays.
-            String at = outputs.inProgress().map(output -> output + ": ").orElse("");
-            events.emit(Event.error("outputs_fault").reason(at + fault));
             round.waiting().forEach(done -> done.completeExceptionally(fault));
+            throw fault;
         }
+    }
+
+    /** A bug; the next round comes, and what is written stays. */
+    private void onFault(Throwable fault) {
+        String at = outputs.inProgress().map(output -> output + ": ").orElse("");
+        events.emit(Event.error("outputs_fault").reason(at + fault));
     }
 
     /**
@@ -243,13 +217,9 @@ public final class OutputStage implements Stage {
      */
     @Override
     public void close() {
-        locked(() -> stopped = true);
-        try {
-            thread.join(JOIN_MILLIS);
-            outputs.close();
-            thread.join(LAST_MILLIS);
-        } catch (InterruptedException stop) {
-            Thread.currentThread().interrupt();
-        }
+        worker.stop(FOR_THE_ROUND);
+        outputs.close();
+        // Never interrupted: it could then not put back what a proxy refuses.
+        worker.stop(WITHOUT_COMMANDS);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.process.Commands;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,9 @@ public final class SystemdNotify implements AutoCloseable {
     private final Service service;
     private final Consumer<String> failed;
     private final Commands commands = new Commands();
-    private final Thread thread;
-    private volatile boolean closing;
+    private final Worker worker;
+    private final long began = System.nanoTime();
+    private boolean ready;
     private String status = "";
     private boolean silent;
 
@@ -57,7 +59,8 @@ public final class SystemdNotify implements AutoCloseable {
         this.pace = summons.watchdog().map(time -> time.dividedBy(2)).orElse(PACE);
         this.service = service;
         this.failed = failed;
-        this.thread = Thread.ofPlatform().name("systemd").daemon().unstarted(this::run);
+        this.worker = new Worker(
+                "systemd", LONGEST_START, pace, Duration.ZERO, this::turn, bug -> failed.accept(bug.toString()));
     }
 
     /**
@@ -70,32 +73,22 @@ public final class SystemdNotify implements AutoCloseable {
         Optional<SystemdNotify> manager = SystemdSocket.in(
                         environment, ProcessHandle.current().pid())
                 .map(summons -> new SystemdNotify(summons, service, failed));
-        manager.ifPresent(telling -> telling.thread.start());
+        manager.ifPresent(telling -> telling.worker.start());
         return manager;
     }
 
-    private void run() {
-        try {
-            awaitWork();
+    private Duration turn() {
+        if (ready) {
+            tellHowItIs();
+        } else if (service.begun() || System.nanoTime() - began >= LONGEST_START.toNanos()) {
+            // A service that is never ready is not kept waiting for ever: what it does then is told by its status.
             tell(LIMIT, "READY=1", "STATUS=" + service.status());
-            while (!closing) {
-                Thread.sleep(pace);
-                turn();
-            }
-        } catch (InterruptedException stopped) {
-            // close() says the rest.
+            ready = true;
         }
+        return ready ? pace : LOOK;
     }
 
-    // A service that is never ready is not kept waiting for ever: what it does then is told by its status.
-    private void awaitWork() throws InterruptedException {
-        long began = System.nanoTime();
-        while (!service.begun() && System.nanoTime() - began < LONGEST_START.toNanos()) {
-            Thread.sleep(LOOK);
-        }
-    }
-
-    private void turn() {
+    private void tellHowItIs() {
         Optional<String> fault = service.fault();
         String next = fault.map(what -> "stuck: " + what).orElseGet(service::status);
         boolean alive = watched && fault.isEmpty();
@@ -136,13 +129,8 @@ public final class SystemdNotify implements AutoCloseable {
     /** Says that the service is stopping, and no more. */
     @Override
     public void close() {
-        closing = true;
-        thread.interrupt();
-        try {
-            thread.join(LAST_LIMIT);
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        }
+        worker.close();
+        worker.stop(LAST_LIMIT);
         tell(LAST_LIMIT, "STOPPING=1", "STATUS=stopping; the proxies keep their last state");
         commands.close();
     }

@@ -15,12 +15,12 @@ class WorkRoundsTest {
         long other = rounds.ask();
         AtomicInteger worked = new AtomicInteger();
 
-        assertThat(rounds.awaitAsked(Duration.ZERO)).isTrue();
+        assertThat(rounds.isAsked()).isTrue();
         rounds.run(worked::incrementAndGet);
 
         assertThat(rounds.await(one, Duration.ZERO)).isTrue();
         assertThat(rounds.await(other, Duration.ZERO)).isTrue();
-        assertThat(rounds.awaitAsked(Duration.ZERO)).isFalse();
+        assertThat(rounds.isAsked()).isFalse();
         assertThat(worked).hasValue(1);
     }
 
@@ -32,7 +32,7 @@ class WorkRoundsTest {
         rounds.run(() -> late[0] = rounds.ask());
 
         assertThat(rounds.await(late[0], Duration.ofMillis(20))).isFalse();
-        assertThat(rounds.awaitAsked(Duration.ZERO)).isTrue();
+        assertThat(rounds.isAsked()).isTrue();
         rounds.run(() -> {});
         assertThat(rounds.await(late[0], Duration.ZERO)).isTrue();
     }

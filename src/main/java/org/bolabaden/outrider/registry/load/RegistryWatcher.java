@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
+import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Stage;
 
@@ -34,14 +35,13 @@ public final class RegistryWatcher implements Stage {
     private final Supplier<Set<Path>> watched;
     private final Runnable changed;
     private final Supplier<Patience> patience;
-    private final EventSink events;
-    private final Thread thread;
-    private final Heartbeat pulse;
+    private final Worker worker;
 
     // Of the watcher's thread alone, once that runs. Empty: the first look differs.
     private Map<Path, FileStamp> known = Map.of();
     // What was there before the first look: what has vanished by then may come back as well.
     private Set<Path> atStart = Set.of();
+    private boolean begun;
 
     /**
      * How long a change is waited out.
@@ -68,16 +68,20 @@ public final class RegistryWatcher implements Stage {
      * @param watched what to watch now, see {@link ConfigurationDirectory#watched}; asked before each look
      * @param changed called on the watcher's thread after a change, never twice at once; it should load anew
      * @param patience asked at each change
-     * @param events told when the listener throws, after which watching goes on
+     * @param events told once when the listener throws, after which watching goes on
      */
     public RegistryWatcher(
             Supplier<Set<Path>> watched, Runnable changed, Supplier<Patience> patience, EventSink events) {
         this.watched = watched;
         this.changed = changed;
         this.patience = patience;
-        this.events = events;
-        this.thread = Thread.ofPlatform().daemon().name("registry-watcher").unstarted(this::run);
-        this.pulse = new Heartbeat(thread, LONGEST_TURN);
+        this.worker = new Worker(
+                "registry-watcher",
+                LONGEST_TURN,
+                IDLE,
+                Duration.ofSeconds(1),
+                this::turn,
+                failed -> events.emit(Event.error("registry_reload_failed").reason(what(failed))));
     }
 
     /**
@@ -87,49 +91,33 @@ public final class RegistryWatcher implements Stage {
     @Override
     public void start() {
         atStart = present(look());
-        thread.start();
+        worker.start();
     }
 
     @Override
     public Stream<Heartbeat> heartbeats() {
-        return Stream.of(pulse);
+        return Stream.of(worker.heartbeat());
     }
 
     /** Stops watching, and waits up to a second for a listener that is at work. */
     @Override
     public void close() {
-        thread.interrupt();
-        try {
-            thread.join(Duration.ofSeconds(1));
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        worker.close();
     }
 
-    private void run() {
-        try {
-            while (!Thread.currentThread().isInterrupted()) {
-                Thread.sleep(IDLE);
-                pulse.beat();
-                turn();
-            }
-        } catch (InterruptedException closed) {
-            Thread.currentThread().interrupt();
+    private Duration turn() throws InterruptedException {
+        if (!begun) {
+            // The first checks go first.
+            begun = true;
+            return IDLE;
         }
-    }
-
-    private void turn() throws InterruptedException {
-        try {
-            Map<Path, FileStamp> now = look();
-            if (differ(known, now)) {
-                now = settle(now);
-                known = now;
-                changed.run();
-            }
-            known = now;
-        } catch (RuntimeException | Error failed) {
-            events.emit(Event.error("registry_reload_failed").reason(what(failed)));
+        Map<Path, FileStamp> now = look();
+        boolean differs = differ(known, now);
+        known = differs ? settle(now) : now;
+        if (differs) {
+            changed.run();
         }
+        return IDLE;
     }
 
     private Map<Path, FileStamp> settle(Map<Path, FileStamp> first) throws InterruptedException {
@@ -149,7 +137,6 @@ public final class RegistryWatcher implements Stage {
                 return last;
             }
             Thread.sleep(SETTLING);
-            pulse.beat();
             Map<Path, FileStamp> next = look();
             if (differ(last, next)) {
                 lastChange = System.nanoTime();
