@@ -2,6 +2,7 @@ package org.bolabaden.outrider.cli;
 
 import java.util.Map;
 import org.bolabaden.outrider.observe.Version;
+import org.bolabaden.outrider.process.Build;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
@@ -18,8 +19,7 @@ final class VersionCommand extends JsonCommand {
     }
 
     private static String runtime() {
-        boolean isNative = System.getProperty("org.graalvm.nativeimage.imagecode") != null;
-        return isNative ? "native" : "JVM " + Runtime.version().feature();
+        return Build.IS_NATIVE ? "native" : "JVM " + Runtime.version().feature();
     }
 
     /** For {@code --version}. */

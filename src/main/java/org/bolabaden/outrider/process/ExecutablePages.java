@@ -16,8 +16,6 @@ import org.graalvm.nativeimage.c.function.CFunction;
  * is needed again is mapped again, for some microseconds.
  */
 public final class ExecutablePages {
-    /** Known while a native image is built. A JVM has no code in a file that is worth it. */
-    private static final boolean IN_IMAGE = System.getProperty("org.graalvm.nativeimage.imagecode") != null;
 
     private static final int MADV_DONTNEED = 4;
 
@@ -28,7 +26,7 @@ public final class ExecutablePages {
 
     /** Unmaps those that can be had from the file again. */
     public static void release() {
-        if (!IN_IMAGE) {
+        if (!Build.IS_NATIVE) {
             return;
         }
         try {

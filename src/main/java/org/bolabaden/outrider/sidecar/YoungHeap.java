@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.sidecar;
 
+import org.bolabaden.outrider.process.Build;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.Stage;
 import org.graalvm.nativeimage.RuntimeOptions;
@@ -11,14 +12,13 @@ import org.graalvm.nativeimage.RuntimeOptions;
  * <p>By the share, since the size cannot be changed after the start. An {@code -Xmn} goes before it.
  */
 final class YoungHeap implements Stage {
-    private static final boolean IN_IMAGE = System.getProperty("org.graalvm.nativeimage.imagecode") != null;
     private static final long LEAST_BYTES = 3 << 20;
     private static final long BYTES_PER_SERVICE = 6 << 10;
     private static final int MOST_PERCENT = 12;
 
     @Override
     public void configure(Configuration running) {
-        if (IN_IMAGE) {
+        if (Build.IS_NATIVE) {
             RuntimeOptions.set(
                     "MaximumYoungGenerationSizePercent",
                     percent(

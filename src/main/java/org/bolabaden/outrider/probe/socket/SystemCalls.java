@@ -2,12 +2,10 @@ package org.bolabaden.outrider.probe.socket;
 
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import org.bolabaden.outrider.process.Build;
 
 /** Linux's {@code syscall(2)} on x86-64, and a piece of memory that the calls' arguments can point into. */
 interface SystemCalls {
-
-    /** Known while a native image is built, so that it has no trace of the other way. */
-    boolean IN_IMAGE = System.getProperty("org.graalvm.nativeimage.imagecode") != null;
 
     /** More than the largest datagram. */
     int MEMORY_BYTES = 65 * 1024;
@@ -17,7 +15,7 @@ interface SystemCalls {
         if (!"Linux".equals(System.getProperty("os.name")) || !"amd64".equals(System.getProperty("os.arch"))) {
             return Optional.empty();
         }
-        if (IN_IMAGE) {
+        if (Build.IS_NATIVE) {
             return Optional.of(new LinkedCalls());
         }
         return SystemCalls.class.getModule().isNativeAccessEnabled()
