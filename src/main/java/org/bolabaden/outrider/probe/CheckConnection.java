@@ -79,12 +79,20 @@ final class CheckConnection extends TimedTask {
                 setOptions();
             }
             // Datagrams too: connected, it hears nobody else, and it hears that nobody listens.
-            if (channel.connect()) {
+            if (channel.connect() || (needsNoWaiting() && channel.finishConnect())) {
                 connected();
             } else {
                 await(Readiness.CONNECTED);
             }
         });
+    }
+
+    /**
+     * With a container or program on this machine the handshake is over before {@code connect} returns, although it says "in
+     * progress": a check that wants no more than that need not be watched at all.
+     */
+    private boolean needsNoWaiting() {
+        return watch != null && !watch.isDue();
     }
 
     private void setOptions() throws IOException {

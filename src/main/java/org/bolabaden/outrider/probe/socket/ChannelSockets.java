@@ -81,8 +81,7 @@ final class ChannelSockets implements CheckSockets {
         public boolean connect() throws IOException {
             channel.configureBlocking(false);
             if (channel instanceof SocketChannel stream) {
-                // On loopback the handshake is over before connect() returns, although it says "in progress".
-                return stream.connect(peer) || (peer.getAddress().isLoopbackAddress() && stream.finishConnect());
+                return stream.connect(peer);
             }
             return ((DatagramChannel) channel).connect(peer).isConnected();
         }

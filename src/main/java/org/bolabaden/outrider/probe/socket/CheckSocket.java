@@ -33,6 +33,7 @@ public interface CheckSocket extends ByteChannel {
     /** Begins to connect to its peer; false: await {@link Readiness#CONNECTED}, then {@link #finishConnect}. */
     boolean connect() throws IOException;
 
+    /** Whether it is connected by now. May be asked before anything is awaited. */
     boolean finishConnect() throws IOException;
 
     /** Has each {@link CheckSockets#select} run that, for as long as the socket is ready so. */

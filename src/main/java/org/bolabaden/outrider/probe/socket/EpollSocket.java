@@ -105,11 +105,15 @@ final class EpollSocket implements CheckSocket {
                 .put(ARGUMENT + (ipv6 ? 8 : 4), peer.getAddress().getAddress())
                 .putInt(ARGUMENT + 24, peer.getAddress() instanceof Inet6Address scoped ? scoped.getScopeId() : 0);
         int result = calls.call(SYS_CONNECT, descriptor, argument, ADDRESS_BYTES, 0, 0);
-        return result != Errno.EINPROGRESS && Errno.checked(result, datagrams) == 0;
+        return result != Errno.EINPROGRESS && result != Errno.EALREADY && Errno.checked(result, datagrams) == 0;
     }
 
     @Override
     public boolean finishConnect() throws IOException {
+        if (then == null) {
+            // Epoll does not know it yet. Asked again, Linux tells how the first time went.
+            return connect();
+        }
         if ((ready & EPOLLERR_OR_HUP) != 0) {
             memory().putInt(ARGUMENT + 4, Integer.BYTES);
             Errno.checked(calls.call(SYS_GETSOCKOPT, descriptor, SOL_SOCKET, SO_ERROR, argument, argument + 4));

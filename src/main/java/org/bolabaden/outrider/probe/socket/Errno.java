@@ -12,6 +12,7 @@ final class Errno {
     static final int EINTR = -4;
     static final int EAGAIN = -11;
     static final int EAFNOSUPPORT = -97;
+    static final int EALREADY = -114;
     static final int EINPROGRESS = -115;
     static final int ENOTCONN = -107;
     private static final int ENOMEM = -12;
