@@ -2,6 +2,7 @@ package org.bolabaden.outrider.haproxy;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,8 @@ public final class HaproxyReload implements Reload {
     private final Duration limit;
     private final Ticker ticks;
     private List<String> ineffective = List.of();
+    private String lastText = "";
+    private SortedSet<String> lastDefined = Collections.emptySortedSet();
 
     /**
      * A way to reload.
@@ -158,7 +161,7 @@ public final class HaproxyReload implements Reload {
         if (runtime.isEmpty() || down) {
             return List.of();
         }
-        SortedSet<String> defined = ProxyNames.defined(text);
+        SortedSet<String> defined = defined(text);
         List<String> missing = List.of();
         for (int look = 0; look < LOOKS; look++) {
             missing = missing(defined, runtime.get());
@@ -168,6 +171,15 @@ public final class HaproxyReload implements Reload {
             ticks.rest(LOOK_NANOS);
         }
         return missing;
+    }
+
+    /** Asked in every round, nearly always of the same text. */
+    private synchronized SortedSet<String> defined(String text) {
+        if (!text.equals(lastText)) {
+            lastDefined = ProxyNames.defined(text);
+            lastText = text;
+        }
+        return lastDefined;
     }
 
     private static List<String> missing(SortedSet<String> defined, RuntimeSocket runtime) {

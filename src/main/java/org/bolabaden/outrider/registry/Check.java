@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.bolabaden.outrider.observe.Worded;
 
 /** How a backend is checked, and how often. A new kind of check is one more permitted record. */
@@ -122,17 +123,20 @@ public sealed interface Check {
                 Optional<String> host,
                 Map<String, String> headers,
                 boolean followRedirects) {
+            private static final Pattern METHOD = Pattern.compile("[A-Z]{1,16}");
+            private static final Pattern PATH = Pattern.compile("/[\\x21-\\x7e]*");
+
             /** One whose answer is judged even if it is a redirect. */
             public Request(String method, String path, Optional<String> host, Map<String, String> headers) {
                 this(method, path, host, headers, false);
             }
 
             public Request {
-                if (!method.matches("[A-Z]{1,16}")) {
+                if (!METHOD.matcher(method).matches()) {
                     throw new IllegalArgumentException("not an HTTP method: '" + method + "' (for example GET)");
                 }
                 // Only visible ASCII: a space or a line break would write a second request line.
-                if (!path.matches("/[\\x21-\\x7e]*")) {
+                if (!PATH.matcher(path).matches()) {
                     throw new IllegalArgumentException(
                             "not a request path: '" + path + "' (it starts with '/' and has no spaces)");
                 }
