@@ -32,6 +32,7 @@ public final class DrainsJson {
      * @param serving the backends of it that HAProxy gives new sessions all the same: nobody else can serve, or it was not
      *     told yet; absent with the sessions
      * @param peers how it stands on the other nodes, where there are any
+     * @param warnings why moving a primary for it may have lost writes; in the answer to that request alone
      */
     public record Drain(
             String target,
@@ -43,7 +44,24 @@ public final class DrainsJson {
             String by,
             Optional<Long> sessions,
             Optional<List<String>> serving,
-            List<DrainThere> peers) {}
+            List<DrainThere> peers,
+            Optional<List<String>> warnings) {
+
+        Drain warning(List<String> all) {
+            return new Drain(
+                    target,
+                    kind,
+                    reason,
+                    since,
+                    until,
+                    forced,
+                    by,
+                    sessions,
+                    serving,
+                    peers,
+                    Optional.of(all).filter(some -> !some.isEmpty()));
+        }
+    }
 
     /**
      * A drain on another node, as that one said last.
@@ -110,7 +128,8 @@ public final class DrainsJson {
                         .toList()),
                 stages.peers().fleet().members().stream()
                         .map(peer -> there(drain.id(), peer))
-                        .toList());
+                        .toList(),
+                Optional.empty());
     }
 
     private static DrainThere there(DrainId drain, Peer peer) {

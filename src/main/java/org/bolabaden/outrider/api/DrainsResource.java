@@ -16,6 +16,7 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,11 +33,13 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
 /** What is drained, and draining it. A target may have a slash in it, written as it is or percent-encoded. */
 @Path("/api/v1/drains")
 @Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Drains Resource")
 public class DrainsResource {
     private static final String TARGET = "A node, a service, or SERVICE/HOST:PORT";
     private static final String KIND = "node, service or backend, where a name could be more than one of them";
@@ -87,7 +90,9 @@ public class DrainsResource {
         DrainRequest wish = wish(Optional.ofNullable(body).orElse(""));
         DrainTarget found = find(target, kind, Drains.NONE);
         try {
-            return DrainsJson.drain(operator.drain(found, wish), stages, stages.busy());
+            List<String> warnings = new ArrayList<>();
+            return DrainsJson.drain(operator.drain(found, wish, warnings::add), stages, stages.busy())
+                    .warning(warnings);
         } catch (DrainRefusedException refused) {
             throw new ClientErrorException(refused.getMessage(), Response.Status.CONFLICT, refused);
         }

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.cli;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.List;
 import org.bolabaden.outrider.api.DrainsJson;
 import org.bolabaden.outrider.registry.yaml.DurationText;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,7 @@ final class DrainCommand extends JsonCommand {
                 .orElseThrow(() -> misused("--timeout is '" + timeout + "', expected a duration such as 60s or 5m"));
         SidecarClient sidecar = sidecar();
         DrainsJson.Drain drain = Json.read(sidecar.put(target.path(), request()), DrainsJson.Drain.class);
+        drain.warnings().orElse(List.of()).forEach(warning -> terminal.remark("outrider: " + warning));
         if (!json()) {
             terminal.say(DrainText.sentence(drain));
         }

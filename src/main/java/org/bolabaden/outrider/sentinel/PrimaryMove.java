@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.observe.Event;
@@ -50,6 +51,7 @@ final class PrimaryMove {
     private final Endpoint old;
     private final Supplier<Optional<Endpoint>> offered;
     private final EventSink events;
+    private final Consumer<String> unsafe;
     private boolean paused;
 
     /** @param offered where the primary is that is proven now */
@@ -58,7 +60,9 @@ final class PrimaryMove {
             WatchedService watch,
             Endpoint old,
             Supplier<Optional<Endpoint>> offered,
-            EventSink events) {
+            EventSink events,
+            Consumer<String> unsafe) {
+        this.unsafe = unsafe;
         this.connector = connector;
         this.watch = watch;
         this.old = old;
@@ -226,10 +230,12 @@ final class PrimaryMove {
     }
 
     private void warn(String why) {
+        String warning = "acknowledged writes may be lost: " + why;
+        unsafe.accept(warning);
         events.emit(Event.warn("primary_move_unsafe")
                 .service(watch.service().value())
                 .backend(old)
-                .reason("acknowledged writes may be lost: " + why));
+                .reason(warning));
     }
 
     private Optional<Reply> tries(Endpoint server, String... words) throws InterruptedException {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -214,9 +215,11 @@ public final class PrimaryStage implements Stage {
      * proven; one move at a time.
      *
      * @param forced also while a replica lacks writes
+     * @param unsafe is told why writes may be lost, as the event log is
      * @return what is in the way; empty: nothing
      */
-    public Optional<String> move(ServiceName service, Predicate<BackendId> leaving, boolean forced)
+    public Optional<String> move(
+            ServiceName service, Predicate<BackendId> leaving, boolean forced, Consumer<String> unsafe)
             throws InterruptedException {
         synchronized (moving) {
             Optional<WatchedService> watch = watches.stream()
@@ -229,7 +232,13 @@ public final class PrimaryStage implements Stage {
             if (old.isEmpty()) {
                 return Optional.empty();
             }
-            return new PrimaryMove(connector, watch.get(), old.get(), () -> offeredAt(watch.get(), any -> true), events)
+            return new PrimaryMove(
+                            connector,
+                            watch.get(),
+                            old.get(),
+                            () -> offeredAt(watch.get(), any -> true),
+                            events,
+                            unsafe)
                     .run(forced);
         }
     }

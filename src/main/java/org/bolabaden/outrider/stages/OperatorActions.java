@@ -85,12 +85,13 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
     /**
      * Drains it from now on, or changes how. Blocks until it is planned, for at most two seconds.
      *
+     * @param unsafe is told why moving a primary may lose writes
      * @throws DrainRefusedException when it would take what nothing is left for, and is not forced
      */
-    public Drain drain(DrainTarget target, DrainRequest wish) throws DrainRefusedException {
+    public Drain drain(DrainTarget target, DrainRequest wish, Consumer<String> unsafe) throws DrainRefusedException {
         if (wish.movesPrimaries()) {
             stages.drains().refuseIfLast(target, wish, world());
-            movePrimaries(target, wish.forced());
+            movePrimaries(target, wish.forced(), unsafe);
         }
         Drain drain = stages.drains().add(target, wish, world());
         awaitNewPlan();
@@ -108,11 +109,12 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
                 stages.primaries().serving());
     }
 
-    private void movePrimaries(DrainTarget target, boolean forced) throws DrainRefusedException {
+    private void movePrimaries(DrainTarget target, boolean forced, Consumer<String> unsafe)
+            throws DrainRefusedException {
         Predicate<BackendId> leaving = Set.copyOf(target.among(stages.services()))::contains;
         try {
             for (ServiceName service : stages.primaries().offeredAmong(leaving)) {
-                Optional<String> fault = stages.primaries().move(service, leaving, forced);
+                Optional<String> fault = stages.primaries().move(service, leaving, forced, unsafe);
                 if (fault.isPresent()) {
                     throw new DrainRefusedException(target, fault.get());
                 }

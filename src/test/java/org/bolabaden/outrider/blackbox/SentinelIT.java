@@ -321,9 +321,21 @@ class SentinelIT {
                 Artefact.runIn(directory, "drain", "redis-main/" + old.endpoint(), "--move-primary", "--wait");
 
         assertThat(drained.exit()).as(drained.err()).isZero();
+        assertThat(drained.err()).doesNotContain("may be lost");
         RedisProcess next = fleet.awaitOtherThan(old);
         assertThat(serving()).containsExactly(next.endpoint());
         assertThat(written("after the drain")).isEqualTo("OK");
+    }
+
+    @Test
+    void whoMovesAPrimaryThatCannotBePausedIsToldThatWritesMayBeLost() {
+        RedisProcess old = fleet.primary();
+        old.ask("ACL", "SETUSER", "default", "-client|pause");
+
+        Artefact.Ended drained = Artefact.runIn(directory, "drain", "redis-main/" + old.endpoint(), "--move-primary");
+
+        assertThat(drained.exit()).as(drained.err()).isZero();
+        assertThat(drained.err()).contains("acknowledged writes may be lost", "+client|pause");
     }
 
     @Test

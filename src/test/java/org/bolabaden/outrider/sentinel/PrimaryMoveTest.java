@@ -63,7 +63,7 @@ class PrimaryMoveTest {
     private static Optional<String> move(FollowingStage following, RedisProcess old, boolean forced)
             throws InterruptedException {
         following.awaitOffered(old);
-        return following.stage().move(FollowingStage.SERVICE, FollowingStage.id(old)::equals, forced);
+        return following.stage().move(FollowingStage.SERVICE, FollowingStage.id(old)::equals, forced, unsafe -> {});
     }
 
     private static List<String> warnings(FollowingStage following) {
