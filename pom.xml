@@ -21,6 +21,7 @@
     <java-diff-utils.version>4.16</java-diff-utils.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
+    <openapi.version>4.3.5</openapi.version>
     <re2j.version>1.8</re2j.version>
     <jspecify.version>1.0.0</jspecify.version>
     <errorprone.version>2.48.0</errorprone.version>
@@ -87,8 +88,9 @@
       <artifactId>quarkus-smallrye-health</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-smallrye-openapi</artifactId>
+      <groupId>org.eclipse.microprofile.openapi</groupId>
+      <artifactId>microprofile-openapi-api</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
@@ -192,6 +194,11 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -333,6 +340,27 @@
                 <arg>-Werror</arg>
               </compilerArgs>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- What /openapi answers. Quarkus' extension would read and write it again at every start, a seventh of the time. -->
+        <groupId>io.smallrye</groupId>
+        <artifactId>smallrye-open-api-maven-plugin</artifactId>
+        <version>${openapi.version}</version>
+        <configuration>
+          <outputDirectory>${project.build.outputDirectory}/openapi</outputDirectory>
+          <includeDependenciesScopes>none</includeDependenciesScopes>
+          <configProperties>src/main/resources/application.properties</configProperties>
+          <infoTitle>Outrider</infoTitle>
+          <infoVersion>${project.version}</infoVersion>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>generate-schema</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

@@ -16,10 +16,12 @@ import org.bolabaden.outrider.observe.EventJson;
 import org.bolabaden.outrider.observe.EventLog;
 import org.bolabaden.outrider.observe.RecordedEvent;
 import org.bolabaden.outrider.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestStreamElementType;
 
 /** The recent events, or all that come from now on as server-sent events. */
 @Path("/api/v1/events")
+@Tag(name = "Events Resource")
 public class EventsResource {
     private final Stages stages;
     private final EventStreamLimit readers;

@@ -21,10 +21,12 @@ import org.bolabaden.outrider.history.Incident;
 import org.bolabaden.outrider.history.Uptime;
 import org.bolabaden.outrider.overview.Overview;
 import org.bolabaden.outrider.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** How it stands, and how it has been. */
 @Path("/api/v1")
 @Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "History Resource")
 public class HistoryResource {
     private static final int MOST = 1_000;
 

@@ -16,9 +16,11 @@ import java.nio.charset.StandardCharsets;
 import org.bolabaden.outrider.observe.PrometheusTextWriter;
 import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** {@code /metrics}: the meters of Micrometer, then the series that the stages write as they are read. */
 @Path("/metrics")
+@Tag(name = "Metrics Resource")
 public class MetricsResource {
     private final Stages stages;
     private final CollectorRegistry meters;

@@ -18,11 +18,13 @@ import org.bolabaden.outrider.peers.NodeReportJson;
 import org.bolabaden.outrider.peers.proof.AnswerProof;
 import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
 /** What this sidecar tells the others, and what they told it. */
 @Path("/api/v1")
 @Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Peers Resource")
 public class PeersResource {
     /** What peers ask for, as they ask. */
     static final String LOCAL = "/api/v1/local";

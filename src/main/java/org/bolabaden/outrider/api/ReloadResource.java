@@ -12,11 +12,13 @@ import jakarta.ws.rs.core.MediaType;
 import org.bolabaden.outrider.stages.ForcedChanges;
 import org.bolabaden.outrider.stages.OperatorActions;
 import org.bolabaden.outrider.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.ResponseStatus;
 
 /** Reads the files again without waiting for the watcher. */
 @Path("/api/v1")
 @Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Reload Resource")
 public class ReloadResource {
     private final Stages stages;
     private final OperatorActions operator;

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.health.Isolation;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.sentinel.MinReplicas;
 import org.bolabaden.outrider.stages.Stages;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** What this sidecar knows and decided, read only. */
 // Quarkus looks the strategy of application.properties up by its name, which the native executable has to know;
@@ -28,6 +29,7 @@ import org.bolabaden.outrider.stages.Stages;
         })
 @Path("/api/v1")
 @Produces(MediaType.APPLICATION_JSON)
+@Tag(name = "Status Resource")
 public class StatusResource {
     private final Stages stages;
 

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The HTTP interface and the metrics: names that others rely on. */
 @Tag(Artefact.BOTH)
@@ -192,9 +194,20 @@ class HttpInterfaceIT {
         assertThat(sidecar.get("/api/v1/events?limit=0").status()).isEqualTo(400);
     }
 
-    @Test
-    void theInterfaceDescribesItself() {
-        assertThat(sidecar.get("/openapi").body()).contains("/api/v1/status");
+    @ParameterizedTest
+    @CsvSource({
+        "/openapi, */*, yaml",
+        "/openapi, application/json, json",
+        "/openapi?format=JSON, */*, json",
+        "/openapi.json, */*, json",
+        "/openapi.yaml, application/json, yaml",
+        "/openapi.yml, text/html, yaml"
+    })
+    void theInterfaceDescribesItself(String path, String accepted, String format) {
+        Sidecar.Answer answer = sidecar.get(path, accepted);
+
+        assertThat(answer.type()).isEqualTo("application/" + format + ";charset=UTF-8");
+        assertThat(answer.body()).contains(format.equals("json") ? "\"/api/v1/status\" :" : "/api/v1/status:");
     }
 
     @Test
