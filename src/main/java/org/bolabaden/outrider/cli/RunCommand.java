@@ -2,30 +2,27 @@ package org.bolabaden.outrider.cli;
 
 import io.quarkus.runtime.Quarkus;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
+import org.bolabaden.outrider.sidecar.Launch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
  * {@code outrider run}: the sidecar itself.
  *
- * <p>watcher.yaml is read before Quarkus starts, because the address to listen on must be known by then. The registry is
- * read once, as the sidecar starts: reading a large one twice would double the time to the first check. A mistake in either
- * ends the command with its line and exit code 2.
+ * <p>A mistake in watcher.yaml, or in a registry with nothing to fall back on, ends the command with its line and exit code 2.
  */
 @Command(name = "run", description = "Runs the sidecar. This is the default command.")
 final class RunCommand extends BaseCommand {
-    /** Where the sidecar finds its configuration directory. */
-    static final String DIRECTORY = "outrider.config";
-
-    private static final String FORCE = "outrider.force";
     // Beyond all that a stop waits for, and within the patience of Docker (10 s).
     private static final Duration LONGEST_STOP = Duration.ofSeconds(8);
 
@@ -39,9 +36,11 @@ final class RunCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        StateLock lock = StateLock.take(files().settings().stateDir());
+        ConfigurationDirectory files = files();
+        NodeSettings settings = files.settings();
+        StateLock lock = StateLock.take(settings.stateDir());
         try {
-            return endingCleanly(errors, asked -> run(directory(), asked));
+            return endingCleanly(errors, asked -> run(files, settings, asked));
         } finally {
             lock.close();
         }
@@ -79,13 +78,9 @@ final class RunCommand extends BaseCommand {
         }
     }
 
-    private int run(Path directory, BooleanSupplier asked) {
-        System.setProperty(DIRECTORY, directory.toString());
-        if (force) {
-            System.setProperty(FORCE, "true");
-        }
+    private int run(ConfigurationDirectory files, NodeSettings settings, BooleanSupplier asked) {
         int[] exit = {FINE};
-        Quarkus.run(null, (code, failure) -> {
+        BiConsumer<Integer, Throwable> ended = (code, failure) -> {
             exit[0] = failure == null ? code : BAD_USAGE;
             // Quarkus fails to start in a virtual machine that goes down already.
             if (failure != null && !asked.getAsBoolean()) {
@@ -100,7 +95,8 @@ final class RunCommand extends BaseCommand {
                                         ? message
                                         : "outrider: cannot start: " + message);
             }
-        });
+        };
+        Launch.run(files, settings, force, () -> Quarkus.run(null, ended));
         return exit[0];
     }
 }

@@ -59,6 +59,7 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Stage;
 import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.registry.load.RegistryWatcher;
 import org.bolabaden.outrider.registry.running.RegistryHistory;
 import org.bolabaden.outrider.registry.running.RegistryStage;
@@ -108,8 +109,6 @@ class SidecarWiring {
     }
 
     SidecarWiring(
-            @ConfigProperty(name = "outrider.config") String directory,
-            @ConfigProperty(name = "outrider.force", defaultValue = "false") boolean force,
             @ConfigProperty(name = "quarkus.application.version") String version,
             MeterRegistry meters,
             CollectorRegistry prometheus,
@@ -118,8 +117,10 @@ class SidecarWiring {
             @Connector("redis-sentinel") SentinelConnector sentinels)
             throws ConfigurationException {
         Clock clock = Clock.systemUTC();
-        ConfigurationDirectory files = new ConfigurationDirectory(Path.of(directory), System.getenv());
-        NodeSettings settings = files.settings();
+        Launch launch = Launch.current();
+        Optional<LoadedRegistry> read = launch.takeRegistry();
+        ConfigurationDirectory files = launch.files;
+        NodeSettings settings = launch.settings;
         Path state = settings.stateDir();
         EventLog events =
                 new EventLog(new EventJson(settings.node().value()), clock, System.out, file(settings.events()));
@@ -134,7 +135,8 @@ class SidecarWiring {
         boolean upgraded = EarlierRelease.ranHere(state);
         DistributionStage distribution = new DistributionStage(files, state, events, clock);
         RegistryHistory history = new RegistryHistory(files, state, events);
-        RegistryStage registry = distribution.explaining(() -> new RegistryStage(files, history, clock, events, force));
+        RegistryStage registry = distribution.explaining(() -> new RegistryStage(
+                files, history, clock, events, new RegistryStage.Start(settings, read, launch.force)));
         distribution.connect(() -> reload(false));
         ContainerStage containers = new ContainerStage(registry::running, state, events, clock);
         DiscoveryStage discovery = new DiscoveryStage(containers::running, state, readers, events, clock);
@@ -272,12 +274,12 @@ class SidecarWiring {
                 peers,
                 containers,
                 discovery,
-                new StateFileRetry(
+                Chore.retryWrites(
                         vertx, List.of(drains::retryFailedWrite, peers::retryFailedWrite, registry::retryFailedWrite)),
                 new SecretFileWarnings(state, events),
                 watcher,
                 past,
-                new PageRelease(vertx),
+                Chore.releasePages(vertx),
                 new PublicListener(readers, past, events)));
     }
 

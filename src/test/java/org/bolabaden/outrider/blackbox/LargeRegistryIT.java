@@ -12,6 +12,7 @@ import org.bolabaden.outrider.probe.TestingHttpServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thousand services are served, changed and restarted as ten are; more than the limit are refused. */
@@ -89,6 +90,18 @@ class LargeRegistryIT {
         });
         assertThat(fewest).hasValue(all);
         assertThat(sidecar.errors()).isEmpty();
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "outrider.artefact", matches = "native")
+    void whatOnlyTheStartNeededOfTheExecutableDoesNotStayResident() {
+        sidecar.services(services(10)).start();
+        AtomicLong most = new AtomicLong();
+
+        await().atMost(Sidecar.PATIENCE).until(() -> {
+            long now = Footprint.of(sidecar).residentKib();
+            return now < most.accumulateAndGet(now, Math::max) - (8 << 10);
+        });
     }
 
     @Test

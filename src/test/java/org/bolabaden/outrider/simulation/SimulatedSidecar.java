@@ -106,7 +106,7 @@ public final class SimulatedSidecar {
                 new RegistryHistory(files, settings.stateDir(), machine),
                 machine.clock(),
                 machine,
-                machine.has(Mistake.IGNORES_THE_SHRINK_GUARD),
+                new RegistryStage.Start(settings, Optional.empty(), machine.has(Mistake.IGNORES_THE_SHRINK_GUARD)),
                 write -> machine.later(HISTORY, write));
         probes = new SimulatedProbes(machine, this::running);
         board = new HealthTracker(judgement(settings), machine.clock(), machine::chance, this::changed, probes);

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.registry.running.RegistryDecision.Reading;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 
@@ -39,15 +40,22 @@ public final class RegistryStage {
     private volatile boolean holding;
 
     /**
+     * What it begins with.
+     *
+     * @param read the registry, if it was read already by those settings
+     * @param force whether to take the files however much of what ran before they take away
+     */
+    public record Start(NodeSettings settings, Optional<LoadedRegistry> read, boolean force) {}
+
+    /**
      * Loads for the first time. Files that cannot be used are no reason not to start while the history has what ran before.
      *
-     * @param force whether to take the files however much of what ran before they take away
-     * @throws ConfigurationException when watcher.yaml has a mistake, or services.yaml with nothing to fall back on
+     * @throws ConfigurationException when services.yaml has a mistake, with nothing to fall back on
      */
     public RegistryStage(
-            ConfigurationDirectory files, RegistryHistory history, InstantSource clock, EventSink events, boolean force)
+            ConfigurationDirectory files, RegistryHistory history, InstantSource clock, EventSink events, Start start)
             throws ConfigurationException {
-        this(files, history, clock, events, force, historyThread());
+        this(files, history, clock, events, start, historyThread());
     }
 
     /**
@@ -60,7 +68,7 @@ public final class RegistryStage {
             RegistryHistory history,
             InstantSource clock,
             EventSink events,
-            boolean force,
+            Start start,
             Executor disk)
             throws ConfigurationException {
         this.disk = disk;
@@ -68,10 +76,11 @@ public final class RegistryStage {
         this.history = history;
         this.clock = clock;
         this.notices = new ConfigurationEvents(events);
-        NodeSettings settings = files.settings();
-        this.startedWith = settings;
-        Reading reading = read(settings);
-        this.running = settle(reading, () -> ranBefore(reading), Optional.empty(), force);
+        this.startedWith = start.settings();
+        Reading reading = start.read()
+                .<Reading>map(registry -> new Reading.Good(startedWith, registry))
+                .orElseGet(() -> read(startedWith));
+        this.running = settle(reading, () -> ranBefore(reading), Optional.empty(), start.force());
     }
 
     /**

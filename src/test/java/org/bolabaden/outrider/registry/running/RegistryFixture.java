@@ -78,7 +78,13 @@ final class RegistryFixture {
 
     RegistryStage start(boolean force) throws ConfigurationException {
         events.clear();
-        RegistryStage started = new RegistryStage(files, history(), () -> now, events::add, force, Runnable::run);
+        RegistryStage started = new RegistryStage(
+                files,
+                history(),
+                () -> now,
+                events::add,
+                new RegistryStage.Start(files.settings(), Optional.empty(), force),
+                Runnable::run);
         stage = Optional.of(started);
         return started;
     }

@@ -8,6 +8,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
@@ -304,7 +305,12 @@ class RegistryStageTest {
     void itIsKeptByAThreadOfItsOwn() throws ConfigurationException {
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
 
-        new RegistryStage(files, fixture.history(), () -> fixture.now, fixture.events::add, false);
+        new RegistryStage(
+                files,
+                fixture.history(),
+                () -> fixture.now,
+                fixture.events::add,
+                new RegistryStage.Start(files.settings(), Optional.empty(), false));
 
         Awaitility.await().until(() -> !fixture.history().generations().isEmpty());
     }

@@ -1,0 +1,63 @@
+package org.bolabaden.outrider.sidecar;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.bolabaden.outrider.registry.DistributionSettings;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.registry.load.LoadedRegistry;
+import org.bolabaden.outrider.registry.yaml.ConfigurationException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code outrider run} hands to the stages, which Quarkus makes. The registry is read while Quarkus starts: each takes a
+ * third of the time until the first check.
+ */
+public final class Launch {
+    private static final ScopedValue<Launch> CURRENT = ScopedValue.newInstance();
+
+    final ConfigurationDirectory files;
+    final NodeSettings settings;
+    final boolean force;
+    private @Nullable CompletableFuture<Optional<LoadedRegistry>> reading;
+
+    private Launch(ConfigurationDirectory files, NodeSettings settings, boolean force) {
+        this.files = files;
+        this.settings = settings;
+        this.force = force;
+        this.reading = CompletableFuture.supplyAsync(
+                this::read, Thread.ofPlatform().daemon().name("first-reading")::start);
+    }
+
+    /**
+     * Begins to read, and runs Quarkus meanwhile.
+     *
+     * @param force whether to take the files however much of what ran before they take away
+     * @param quarkus makes the stages on this thread
+     */
+    public static void run(ConfigurationDirectory files, NodeSettings settings, boolean force, Runnable quarkus) {
+        ScopedValue.where(CURRENT, new Launch(files, settings, force)).run(quarkus);
+    }
+
+    static Launch current() {
+        return CURRENT.get();
+    }
+
+    /** Waits for the registry, and keeps it no longer; empty: it is to be read again. */
+    Optional<LoadedRegistry> takeRegistry() {
+        Optional<LoadedRegistry> read = reading == null ? Optional.empty() : reading.join();
+        reading = null;
+        return read;
+    }
+
+    private Optional<LoadedRegistry> read() {
+        try {
+            boolean pulledFirst =
+                    files.distribution().flatMap(DistributionSettings::git).isPresent();
+            return pulledFirst ? Optional.empty() : Optional.of(files.load(settings));
+        } catch (ConfigurationException mistakes) {
+            // The registry's stage meets them too, and knows what to do then.
+            return Optional.empty();
+        }
+    }
+}
