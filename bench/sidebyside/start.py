@@ -13,11 +13,13 @@ BACKENDS = 1000  # The first checks are spread over an interval: with few backen
 
 
 def measure(scratch: str, subjects: list[str], trials: int, say) -> str:
-    rows = []
-    for subject in subjects:
-        say(f"start, {subject}")
-        delays = [_first_check(scratch, subject, trial) for trial in range(trials)]
-        rows.append([subject, f"{1000 * figures.median(delays):.0f}", f"{1000 * max(delays):.0f}", str(trials)])
+    say("start")
+    # In turns: a shared machine changes its speed from one second to the next.
+    rounds = [[_first_check(scratch, subject, trial) for subject in subjects] for trial in range(trials)]
+    rows = [
+        [subject, f"{1000 * figures.median(list(delays)):.0f}", f"{1000 * max(delays):.0f}", str(trials)]
+        for subject, delays in zip(subjects, zip(*rounds))
+    ]
     return figures.table([f"{BACKENDS:,} HTTP backends", "first check, median ms", "worst ms", "trials"], rows)
 
 

@@ -6,8 +6,9 @@ import org.bolabaden.outrider.registry.Stage;
 import org.graalvm.nativeimage.RuntimeOptions;
 
 /**
- * Lets the native executable's heap for new objects grow with the registry. It is resident whole, so that it begins at 1 % of
- * the heap; but each collection of it looks through all that is old, which with 5,000 services was half of all time.
+ * Fits the native executable's heap for new objects to the registry, once the start with its garbage is over. It is resident
+ * whole, so that a small registry gets 1 % of the heap; but each collection of it looks through all that is old, which with
+ * 5,000 services was half of all time.
  *
  * <p>By the share, since the size cannot be changed after the start. An {@code -Xmn} goes before it.
  */
