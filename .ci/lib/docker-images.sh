@@ -50,7 +50,8 @@ build_images() { # DIRECTORY
         say "building the images of compose.yaml: minutes, once"
     fi
     "$CI/haproxy-versions"
-    "$CI/traefik"
+    # Of the line that compose.yaml has.
+    "$CI/traefik" 3.7.1
     find_jdk jlink >/dev/null || "$CI/jdk"
     "$SELF" up "$builder" 10.200.200.200 --empty
     if [ -z "$last" ]; then
@@ -111,7 +112,7 @@ make_context() { # DIRECTORY
     mkdir -p "$1"
     cp "$CI"/docker-images/* "$1/"
     internet_certificate >"$1/internet.pem"
-    cp "$OUTRIDER_CACHE/traefik/3.6/traefik" "$1/"
+    cp "$OUTRIDER_CACHE/traefik/3.7/traefik" "$1/"
     cp -rL "$(find_jdk jlink)" "$1/jdk"
     # HAProxy's libraries lie in a directory of its own, whose place is written into the program.
     cp -a "$OUTRIDER_CACHE/haproxy/3.2" "$1/haproxy"
