@@ -46,6 +46,7 @@ class BrokenHaproxySocketIT {
         services("");
         sidecar.start();
         edge.start();
+        edge.awaitMaster();
         awaitAnswerers(port, "one", "two");
         runtime = inPlaceOf(edge.socket());
         master = inPlaceOf(edge.masterSocket());

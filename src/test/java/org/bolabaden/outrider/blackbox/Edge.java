@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.bolabaden.outrider.haproxy.HaproxyVersion;
+import org.bolabaden.outrider.haproxy.MasterSocket;
 import org.bolabaden.outrider.haproxy.RuntimeSocket;
 
 /** The HAProxy of a node, with a master, running the files that the sidecar rendered. */
@@ -88,6 +90,15 @@ final class Edge implements AutoCloseable {
             return worker() > 0;
         });
         return this;
+    }
+
+    /** Waits until its master answers: 2.6 starts that anew beside the first worker, and binds its socket once more. */
+    void awaitMaster() {
+        await().atMost(Sidecar.PATIENCE)
+                .ignoreException(IOException.class)
+                .until(
+                        new MasterSocket(masterSocket().toString(), RuntimeSocket.DEFAULT_DEADLINE)::processes,
+                        Objects::nonNull);
     }
 
     /** Starts it, unless it runs already. */

@@ -21,7 +21,13 @@ record Footprint(long threads, long descriptors, long residentKib) {
 
     static Footprint of(Sidecar sidecar) {
         Path process = Path.of("/proc/" + sidecar.pid());
-        return new Footprint(entries(process.resolve("task")), entries(process.resolve("fd")), resident(process));
+        return new Footprint(entries(process.resolve("task")), entries(process.resolve("fd")), kib(process, "VmRSS:"));
+    }
+
+    /** By how much its memory is below the most that it had. */
+    static long givenBackKib(Sidecar sidecar) {
+        Path process = Path.of("/proc/" + sidecar.pid());
+        return kib(process, "VmHWM:") - kib(process, "VmRSS:");
     }
 
     private static long entries(Path directory) {
@@ -32,9 +38,9 @@ record Footprint(long threads, long descriptors, long residentKib) {
         }
     }
 
-    private static long resident(Path process) {
+    private static long kib(Path process, String field) {
         try (Stream<String> lines = Files.lines(process.resolve("status"))) {
-            return lines.filter(line -> line.startsWith("VmRSS:"))
+            return lines.filter(line -> line.startsWith(field))
                     .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))
                     .findFirst()
                     .orElseThrow();

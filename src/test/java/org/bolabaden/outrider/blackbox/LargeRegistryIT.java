@@ -96,12 +96,9 @@ class LargeRegistryIT {
     @EnabledIfSystemProperty(named = "outrider.artefact", matches = "native")
     void whatOnlyTheStartNeededOfTheExecutableDoesNotStayResident() {
         sidecar.services(services(10)).start();
-        AtomicLong most = new AtomicLong();
 
-        await().atMost(Sidecar.PATIENCE).until(() -> {
-            long now = Footprint.of(sidecar).residentKib();
-            return now < most.accumulateAndGet(now, Math::max) - (8 << 10);
-        });
+        // More than the heap gives back after the start.
+        await().atMost(Sidecar.PATIENCE).until(() -> Footprint.givenBackKib(sidecar) > 10 << 10);
     }
 
     @Test
