@@ -141,4 +141,11 @@ class TargetParserTest {
                 .isEqualTo("no service or alias 'sitte' in the registry; did you mean 'site'?");
         assertThat(TargetParser.noService("shop.bolabaden.org", REGISTRY)).doesNotContain("did you mean");
     }
+
+    @Test
+    void anAddressIsNeverSuggested() {
+        Registry registry = TestBackends.registry(TestBackends.service(TestBackends.peer("100.64.0.1", "node1", 80)));
+
+        assertThat(TargetParser.noService("100.64.0.2", registry)).doesNotContain("did you mean");
+    }
 }

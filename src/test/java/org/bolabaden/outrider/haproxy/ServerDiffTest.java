@@ -304,4 +304,61 @@ class ServerDiffTest {
                         "shutdown sessions server pool/a:80",
                         "set server web/a:80 state maint");
     }
+
+    private List<String> handWritten(DesiredState.Server... servers) {
+        return lines(new DesiredState.Pool(List.of(servers), List.of(), false, true));
+    }
+
+    @Test
+    void inAUsersBackendWhoIsDeadIsMarkedDownAndHaproxysCheckBringsHimBack() {
+        found(A, Admin.READY, 100);
+        assertThat(handWritten(server(A, Admin.MAINT, 100)))
+                .containsExactly("disable health pool/a:80", "set server pool/a:80 health down");
+
+        found(A, Admin.READY, 100, DOWN, CHECK_OFF);
+        assertThat(handWritten(server(A, Admin.READY, 100))).containsExactly("enable health pool/a:80");
+    }
+
+    @Test
+    void inAUsersBackendANewServerWaitsForHaproxysCheck() {
+        found(BY_HAND, Admin.READY, 100);
+
+        assertThat(handWritten(server(A, Admin.READY, 100)))
+                .endsWith(
+                        "set server pool/a:80 state drain",
+                        "set server pool/a:80 health down",
+                        "set server pool/a:80 state ready");
+    }
+
+    @Test
+    void inAUsersBackendAWeightIsLoweredAfterTheOthersAreRaised() {
+        found(A, Admin.READY, 100).found(B, Admin.READY, 100);
+
+        assertThat(handWritten(server(A, Admin.READY, 1), server(B, Admin.READY, 200)))
+                .containsExactly("set server pool/b:80 weight 200", "set server pool/a:80 weight 1");
+    }
+
+    @Test
+    void aUsersServerAtAnotherPortGoesByAWayOfItsOwnAndIsNotMoved() {
+        DesiredState.Server moved = server(A, Admin.READY, 100, Optional.of("10.0.0.7"), false);
+        found(A, Admin.READY, 100);
+        assertThat(handWritten(moved)).containsExactly("set server pool/a:80 addr 10.0.0.7 port 80");
+
+        actual.put(
+                A,
+                new ServerState(
+                        A,
+                        Optional.of(InetAddress.ofLiteral(HOST)),
+                        2222,
+                        UP,
+                        0,
+                        100,
+                        100,
+                        Optional.empty(),
+                        CHECKED,
+                        0,
+                        0));
+        assertThat(handWritten(moved)).isEmpty();
+        assertThat(lines(moved)).containsExactly("set server pool/a:80 addr 10.0.0.7 port 80");
+    }
 }
