@@ -3,9 +3,12 @@ package org.bolabaden.outrider.blackbox;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,22 +63,28 @@ public final class Debian {
         need("debootstrap", "debootstrap");
         Path cache = cache();
         Path root = cache.resolve("debian-bookworm-minbase");
-        if (!Files.isDirectory(root)) {
-            Path unfinished = cache.resolve(
-                    "debian-bookworm-minbase." + ProcessHandle.current().pid());
-            Ended ended = run(300, "debootstrap", "--variant=minbase", "bookworm", unfinished.toString());
-            require(ended.exit() == 0, "debootstrap cannot reach a Debian mirror: " + last(ended.said()));
-            move(unfinished, root);
+        try {
+            Files.createDirectories(cache);
+            // Tests run in several processes: one makes it, and the others wait.
+            try (FileChannel turn = FileChannel.open(
+                            cache.resolve("debian.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    FileLock _ = turn.lock()) {
+                if (!Files.isDirectory(root)) {
+                    make(root);
+                }
+            }
+        } catch (IOException failed) {
+            throw new AssertionError(failed);
         }
         return root;
     }
 
-    private static void move(Path from, Path to) {
-        try {
-            Files.move(from, to);
-        } catch (IOException failed) {
-            throw new AssertionError(failed);
-        }
+    private static void make(Path root) throws IOException {
+        Path unfinished = root.resolveSibling(
+                root.getFileName() + "." + ProcessHandle.current().pid());
+        Ended ended = run(300, "debootstrap", "--variant=minbase", "bookworm", unfinished.toString());
+        require(ended.exit() == 0, "debootstrap cannot reach a Debian mirror: " + last(ended.said()));
+        Files.move(unfinished, root);
     }
 
     private static String last(String said) {
