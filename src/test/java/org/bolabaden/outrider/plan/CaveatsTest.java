@@ -1,12 +1,12 @@
 package org.bolabaden.outrider.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.plan.Situation.judged;
 
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.drain.DrainTarget;
 import org.bolabaden.outrider.health.Evidence;
-import org.bolabaden.outrider.health.Latency;
 import org.bolabaden.outrider.health.Rule;
 import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.health.Verdict.Status;
@@ -21,14 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CaveatsTest {
     private static final Backend ONE = Situation.peer("node1");
     private static final Backend TWO = Situation.peer("node2");
-
-    private static BackendSnapshot judged(Status status, Rule rule, int answer) {
-        return new BackendSnapshot(
-                new Verdict(status, Situation.NOW, "a test says so", Optional.empty(), rule, Evidence.NONE),
-                Latency.UNKNOWN,
-                Optional.empty(),
-                answer);
-    }
 
     @ParameterizedTest
     @CsvSource({

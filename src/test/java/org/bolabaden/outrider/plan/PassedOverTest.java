@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.plan.Situation.judged;
 
 import java.time.Instant;
 import java.util.Map;
@@ -8,10 +9,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.drain.Drain;
 import org.bolabaden.outrider.drain.DrainTarget;
 import org.bolabaden.outrider.drain.Drains;
-import org.bolabaden.outrider.health.Evidence;
-import org.bolabaden.outrider.health.Latency;
 import org.bolabaden.outrider.health.Rule;
-import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.health.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.registry.Backend;
@@ -24,19 +22,11 @@ import org.junit.jupiter.api.Test;
 
 /** When a node sends visitors on to others although it has a container itself, which its Traefik would prefer. */
 class PassedOverTest {
-    private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+    private static final Instant NOW = Situation.NOW;
     private static final Service SHOP = DiscoveredServices.of("shop.example.org")
             .here("node1", "https://10.8.0.1")
             .at("node2", "https://10.8.0.2")
             .build();
-
-    private static BackendSnapshot judged(Status status, Rule rule, int answer) {
-        return new BackendSnapshot(
-                new Verdict(status, NOW, "a test says so", Optional.empty(), rule, Evidence.NONE),
-                Latency.UNKNOWN,
-                Optional.empty(),
-                answer);
-    }
 
     private static boolean isPassedOver(BackendSnapshot here, Drains drains) {
         Backend home = SHOP.backends().getFirst();

@@ -11,7 +11,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.drain.Drain;
 import org.bolabaden.outrider.drain.DrainTarget;
 import org.bolabaden.outrider.drain.Drains;
+import org.bolabaden.outrider.health.Evidence;
 import org.bolabaden.outrider.health.Latency;
+import org.bolabaden.outrider.health.Rule;
 import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.health.Verdict.Status;
 import org.bolabaden.outrider.registry.Backend;
@@ -58,6 +60,14 @@ final class Situation {
 
     static Verdict verdict(Status status) {
         return new Verdict(status, NOW, "a test says so", Optional.of(InetAddress.ofLiteral("10.0.0.1")));
+    }
+
+    static BackendSnapshot judged(Status status, Rule rule, int answer) {
+        return new BackendSnapshot(
+                new Verdict(status, NOW, "a test says so", Optional.empty(), rule, Evidence.NONE),
+                Latency.UNKNOWN,
+                Optional.empty(),
+                answer);
     }
 
     static Latency answersIn(double milliseconds) {
