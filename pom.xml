@@ -389,7 +389,7 @@
         </executions>
         <configuration>
           <!-- They wait for what other processes compute. -->
-          <argLine>@{argLine} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${keytool.here}</argLine>
+          <argLine>@{argLine} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED ${keytool.here}</argLine>
           <forkCount>${outrider.test.processes}</forkCount>
           <reportsDirectory>${project.build.directory}/${outrider.test.run}-reports</reportsDirectory>
           <summaryFile>${project.build.directory}/${outrider.test.run}-reports/failsafe-summary.xml</summaryFile>

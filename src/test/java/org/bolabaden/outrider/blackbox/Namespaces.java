@@ -134,6 +134,16 @@ public final class Namespaces implements AutoCloseable {
         require(on(host, List.of("tc", "qdisc", "del", "dev", "eth0", "root")));
     }
 
+    /** The file that stands for the host's namespace, for {@code setns}. */
+    public Path file(String host) {
+        return Path.of("/run/netns", name(host));
+    }
+
+    /** Runs {@code ip} with those arguments on the host; it has to succeed. */
+    public void ip(String host, String arguments) {
+        require(("-n " + name(host) + " " + arguments).split(" "));
+    }
+
     /** The command, as run on that host. */
     public List<String> on(String host, List<String> command) {
         List<String> there = new ArrayList<>(List.of("ip", "netns", "exec", name(host)));

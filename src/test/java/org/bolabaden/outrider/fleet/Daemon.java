@@ -1,0 +1,85 @@
+package org.bolabaden.outrider.fleet;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** One program of a node: started in the node's directory, and stopped by its process id. All its runs write to one log. */
+public abstract class Daemon {
+    private final FleetNode node;
+    private final Path log;
+    private volatile Process process;
+
+    Daemon(FleetNode node, String name) {
+        this.node = node;
+        this.log = node.directory().resolve(name + ".log");
+    }
+
+    /** Writes the program's files, and returns its command. */
+    abstract List<String> prepare();
+
+    final FleetNode node() {
+        return node;
+    }
+
+    /** Starts the program, and does not wait for it. */
+    public final void start() {
+        if (isRunning()) {
+            throw new IllegalStateException("runs already: " + log);
+        }
+        try {
+            process = node.process(prepare())
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                    .start();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Sends SIGTERM and waits for the end; after 20 s it kills. */
+    public final void stop() {
+        if (isRunning()) {
+            process.destroy();
+            process.onExit().completeOnTimeout(process, 20, TimeUnit.SECONDS).join();
+            kill();
+        }
+    }
+
+    /** Sends SIGKILL to the program and its children. */
+    public final void kill() {
+        if (isRunning()) {
+            List<ProcessHandle> children = process.descendants().toList();
+            process.destroyForcibly();
+            children.forEach(ProcessHandle::destroyForcibly);
+            process.onExit().join();
+        }
+    }
+
+    public final void restart() {
+        stop();
+        start();
+    }
+
+    public final boolean isRunning() {
+        return process != null && process.isAlive();
+    }
+
+    public final long pid() {
+        return process.pid();
+    }
+
+    /** Both outputs of all runs so far. */
+    public final String log() {
+        try {
+            return Files.exists(log)
+                    ? new String(Files.readAllBytes(log), java.nio.charset.StandardCharsets.UTF_8)
+                    : "";
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+}

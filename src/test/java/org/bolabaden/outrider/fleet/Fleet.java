@@ -1,0 +1,176 @@
+package org.bolabaden.outrider.fleet;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.blackbox.Namespaces;
+import org.bolabaden.outrider.blackbox.Pki;
+
+/**
+ * Up to three nodes and their visitors, in a network of their own: alder, birch and cedar have the private addresses 10.99.0.11 to 13
+ * and the public ones 198.51.100.11 to 13. Each fleet has its own namespaces, so several can run at once. Needs root.
+ *
+ * <p>A test sets up the nodes' programs, gives them labels, calls {@link #start}, and asks as a {@link #visitor}.
+ */
+public final class Fleet implements AutoCloseable {
+    public static final String NODE_ADDRESSES = "10.99.0.11, 10.99.0.12, 10.99.0.13";
+    public static final String PRIVATE_NETWORK = "10.99.0.0/24";
+
+    static final String PRIVATE = "10.99.0.";
+    static final String PUBLIC = "198.51.100.";
+
+    private static final List<String> NAMES = List.of("alder", "birch", "cedar");
+    private static final String VISITORS = "visitors";
+
+    private final Path directory;
+    private final Namespaces network;
+    private final Pki pki;
+    private final List<FleetNode> hosts = new ArrayList<>();
+    private final List<FleetNode> nodes;
+    private final NamespaceSockets visitorSockets;
+    private final Map<Source, Visitor> visitors = new EnumMap<>(Source.class);
+    private final Thread closeAtExit = new Thread(this::stopAll);
+    private Pki.Issued certificate;
+
+    /** That many nodes, with a certificate for {@code *.example.org}. No Traefik, HAProxy or Outrider runs yet. */
+    public Fleet(Path directory, int count) throws IOException {
+        Requirement.require(
+                "root".equals(System.getProperty("user.name")),
+                "network namespaces need root: run as root to test this");
+        this.directory = directory;
+        pki = new Pki(directory.resolve("authority"));
+        Files.writeString(peersToken(), UUID.randomUUID().toString());
+        Files.setPosixFilePermissions(peersToken(), PosixFilePermissions.fromString("rw-------"));
+        network = new Namespaces();
+        Runtime.getRuntime().addShutdownHook(closeAtExit);
+        network.host(VISITORS, 50);
+        network.ip(VISITORS, "addr add " + Source.STRANGER.address() + "/24 dev eth0");
+        network.ip(VISITORS, "addr add " + Source.CDN.address() + "/24 dev eth0");
+        visitorSockets = new NamespaceSockets(network.file(VISITORS));
+        for (String name : NAMES.subList(0, count)) {
+            hosts.add(new FleetNode(this, name, 11 + hosts.size()));
+        }
+        nodes = List.copyOf(hosts);
+        certify("*.example.org");
+        services("");
+    }
+
+    public List<FleetNode> nodes() {
+        return nodes;
+    }
+
+    /** Counted from 1. */
+    public FleetNode node(int number) {
+        return nodes.get(number - 1);
+    }
+
+    /** One more host in the network that is no node of the fleet; the test starts its programs. */
+    public FleetNode outsider(String name) throws IOException {
+        FleetNode host = new FleetNode(this, name, 21 + hosts.size());
+        hosts.add(host);
+        giveCertificate(host);
+        return host;
+    }
+
+    /** Gives all Traefiks one default certificate for those names, in their file {@code tls}. */
+    public void certify(String... names) {
+        certificate = pki.issue("edge", "DNS:" + String.join(",DNS:", names));
+        hosts.forEach(this::giveCertificate);
+    }
+
+    /** Writes the services.yaml of all nodes: the version, the nodes, and then that text. */
+    public void services(String yaml) {
+        String listed = nodes.stream()
+                .map(node -> "%s: {address: %s}".formatted(node.name(), node.privateAddress()))
+                .collect(Collectors.joining(", "));
+        try {
+            Path next = Files.writeString(
+                    directory.resolve("services.next"), "version: 1\nnodes: {%s}\n%s\n".formatted(listed, yaml));
+            Pki.exchange(next, servicesFile());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Sets all nodes up for the hop by the PROXY protocol: a HAProxy, and both entry points trust the nodes. */
+    public Fleet withProxyHop() {
+        for (FleetNode node : nodes) {
+            node.outrider().withHaproxy();
+            node.traefik()
+                    .entryPoints(
+                            "web: {address: ':80', " + NodeTraefik.TRUSTS_PROXY + "}",
+                            "websecure: {address: ':443', " + NodeTraefik.TRUSTS_PROXY + "}");
+        }
+        return this;
+    }
+
+    /** Starts each node's Traefik and Outrider, and its HAProxy where Outrider drives one. The test waits for what it needs. */
+    public void start() {
+        nodes.forEach(node -> node.traefik().start());
+        nodes.forEach(node -> node.outrider().start());
+        nodes.stream()
+                .filter(node -> node.outrider().drivesHaproxy())
+                .forEach(node -> node.haproxy().start());
+    }
+
+    /** The fleet's visitor from there. */
+    public Visitor visitor(Source source) {
+        return visitors.computeIfAbsent(source, this::newVisitor);
+    }
+
+    /** A further visitor, for another thread; the test closes it. */
+    public Visitor newVisitor(Source source) {
+        return new Visitor(visitorSockets, source.address());
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    public Namespaces network() {
+        return network;
+    }
+
+    public Pki pki() {
+        return pki;
+    }
+
+    public Pki.Issued certificate() {
+        return certificate;
+    }
+
+    Path servicesFile() {
+        return directory.resolve("services.yaml");
+    }
+
+    Path peersToken() {
+        return directory.resolve("peers_token");
+    }
+
+    private void giveCertificate(FleetNode host) {
+        String files = "{certFile: %s, keyFile: %s}".formatted(certificate.certificate(), certificate.key());
+        // With sniStrict, Traefik looks for the name in the list alone.
+        host.label("tls", "tls: {certificates: [%s], stores: {default: {defaultCertificate: %1$s}}}".formatted(files));
+    }
+
+    private void stopAll() {
+        hosts.forEach(FleetNode::close);
+        network.close();
+    }
+
+    @Override
+    public void close() {
+        Runtime.getRuntime().removeShutdownHook(closeAtExit);
+        visitors.values().forEach(Visitor::close);
+        visitorSockets.close();
+        stopAll();
+    }
+}

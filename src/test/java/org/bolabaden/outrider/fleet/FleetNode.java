@@ -1,0 +1,153 @@
+package org.bolabaden.outrider.fleet;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.bolabaden.outrider.blackbox.Namespaces;
+
+/** One host with a private and a public address. Its applications and its login server run from the beginning. */
+public final class FleetNode {
+    private final String name;
+    private final int number;
+    private final Path directory;
+    private final Namespaces network;
+    private final NamespaceSockets sockets;
+    private final EchoApplication applications;
+    private final List<WebServer> servers = new CopyOnWriteArrayList<>();
+    private final NodeTraefik traefik;
+    private final NodeHaproxy haproxy;
+    private final NodeOutrider outrider;
+
+    FleetNode(Fleet fleet, String name, int number) throws IOException {
+        this.name = name;
+        this.number = number;
+        directory = fleet.directory().resolve(name);
+        Files.createDirectories(dynamic());
+        Files.createDirectories(directory.resolve("haproxy"));
+        network = fleet.network().host(name, number);
+        network.ip(name, "addr add " + publicAddress() + "/24 dev eth0");
+        network.ip(name, "route add local " + EchoApplication.NETWORK + " dev lo");
+        sockets = new NamespaceSockets(network.file(name));
+        applications = new EchoApplication(name);
+        serve(EchoApplication.PORT, applications);
+        serve(LoginServer.PORT, new LoginServer());
+        traefik = new NodeTraefik(this);
+        haproxy = new NodeHaproxy(this);
+        outrider = new NodeOutrider(this, fleet);
+    }
+
+    /** Also its name in {@link Fleet#network}. */
+    public String name() {
+        return name;
+    }
+
+    public String privateAddress() {
+        return Fleet.PRIVATE + number;
+    }
+
+    public String publicAddress() {
+        return Fleet.PUBLIC + number;
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    /** The directory of Traefik's file provider. */
+    public Path dynamic() {
+        return directory.resolve("dynamic");
+    }
+
+    public NodeTraefik traefik() {
+        return traefik;
+    }
+
+    public NodeHaproxy haproxy() {
+        return haproxy;
+    }
+
+    public NodeOutrider outrider() {
+        return outrider;
+    }
+
+    /** The URL of a container on this node, whose answers have that name and what it was asked. */
+    public String container(String container) {
+        return applications.url(container);
+    }
+
+    /** A service for Traefik that leads to that container, as one line of YAML. */
+    public String service(String container) {
+        return "{loadBalancer: {servers: [{url: '%s'}]}}".formatted(container(container));
+    }
+
+    /** The same application at another port, which the test can stop by itself. */
+    public WebServer serveContainers(int port) {
+        return serve(port, applications);
+    }
+
+    /** A server of the test's own at that port of all the node's addresses. */
+    public WebServer serve(int port, WebServer.Handler handler) {
+        try {
+            WebServer server = new WebServer(sockets, port, handler);
+            servers.add(server);
+            return server;
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** A client on the node itself, such as a tunnel at 127.0.0.1; the test closes it. */
+    public Visitor visitor(String source) {
+        return new Visitor(sockets, source);
+    }
+
+    /** Gives Traefik a file that stands in for containers' labels. */
+    public void label(String file, String yaml) {
+        write("dynamic/" + file + ".yaml", yaml);
+    }
+
+    public void unlabel(String file) {
+        try {
+            Files.deleteIfExists(dynamic().resolve(file + ".yaml"));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** Writes a file below the node's directory, in one step for its readers. */
+    public Path write(String path, String text) {
+        try {
+            Path file = directory.resolve(path);
+            Files.createDirectories(file.getParent());
+            Path next = Files.writeString(directory.resolve(file.getFileName() + ".next"), text);
+            return Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** A command as run on this node, in its directory, without the machine's web proxy. */
+    public ProcessBuilder process(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(network.on(name, command)).directory(directory.toFile());
+        builder.environment()
+                .keySet()
+                .removeIf(key -> key.toLowerCase(Locale.ROOT).endsWith("_proxy"));
+        return builder;
+    }
+
+    void close() {
+        List.of(outrider, haproxy, traefik).forEach(Daemon::kill);
+        servers.forEach(WebServer::close);
+        sockets.close();
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,114 @@
+package org.bolabaden.outrider.fleet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.blackbox.Artefact;
+import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.blackbox.Sidecar;
+
+/** A node's Outrider. By default it discovers, renders Traefik's file, and has no HAProxy. */
+public final class NodeOutrider extends Daemon {
+    public static final int API_PORT = 9180;
+
+    private final Map<String, String> watcher = new LinkedHashMap<>();
+    private List<String> program = Artefact.command();
+    private boolean drivesHaproxy;
+
+    NodeOutrider(FleetNode node, Fleet fleet) {
+        super(node, "outrider");
+        watcher.put("node", node.name());
+        watcher.put("source", fleet.servicesFile().toString());
+        watcher.put("state_dir", node.directory().resolve("state").toString());
+        watcher.put("api", "{listen: '%s:%d'}".formatted(node.privateAddress(), API_PORT));
+        watcher.put("peers", "{token_file: %s}".formatted(fleet.peersToken()));
+        watcher.put("discovery", "{ca_file: %s}".formatted(fleet.pki().authority()));
+        set("templates", "[%s]".formatted(traefikTemplate()));
+    }
+
+    /** Sets a top-level key of watcher.yaml to one line of YAML, and writes the file. */
+    public NodeOutrider set(String key, String yaml) {
+        watcher.put(key, yaml);
+        String text = watcher.entrySet().stream()
+                .map(entry -> entry.getKey() + ": " + entry.getValue() + "\n")
+                .collect(Collectors.joining());
+        node().write("etc/watcher.yaml", text);
+        return this;
+    }
+
+    /** It also renders {@code builtin:haproxy-tcp} and drives the node's HAProxy, which {@link Fleet#start} then starts. */
+    public NodeOutrider withHaproxy() {
+        NodeHaproxy haproxy = node().haproxy();
+        drivesHaproxy = true;
+        set("haproxy", "{socket: %s, master_socket: %s}".formatted(haproxy.socket(), haproxy.masterSocket()));
+        return set(
+                "templates",
+                "[%s, {input: 'builtin:haproxy-tcp', output: %s}]".formatted(traefikTemplate(), haproxy.rendered()));
+    }
+
+    /** Another command than the build under test, such as an earlier release's; for the next start and for {@link #run}. */
+    public NodeOutrider program(List<String> command) {
+        program = List.copyOf(command);
+        return this;
+    }
+
+    /** The file that it renders for Traefik. */
+    public Path rendered() {
+        return node().dynamic().resolve("outrider.yaml");
+    }
+
+    /** Runs a command such as {@code lint} on the node, with the node's configuration; both outputs are in the text. */
+    public Pki.Programs.Ended run(String... arguments) {
+        try {
+            Process process =
+                    node().process(command(arguments)).redirectErrorStream(true).start();
+            process.getOutputStream().close();
+            process.onExit().orTimeout(2, TimeUnit.MINUTES).exceptionally(_ -> process.destroyForcibly());
+            String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return new Pki.Programs.Ended(process.onExit().join().exitValue(), text);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    /** What its API answers on the node itself; the status is 0 while it does not listen. */
+    public Answer get(String path) {
+        try (Visitor local = node().visitor(node().privateAddress())) {
+            return local.ask(node(), "http://%s:%d%s".formatted(node().privateAddress(), API_PORT, path));
+        }
+    }
+
+    /** The same as JSON; an empty object while it does not listen. */
+    public JsonNode json(String path) {
+        Answer answer = get(path);
+        return new Sidecar.Answer(answer.status(), "", answer.status() == 0 ? "{}" : answer.body()).json();
+    }
+
+    boolean drivesHaproxy() {
+        return drivesHaproxy;
+    }
+
+    private String traefikTemplate() {
+        return "{input: 'builtin:traefik-http', output: %s}".formatted(rendered());
+    }
+
+    private List<String> command(String... arguments) {
+        List<String> command = new ArrayList<>(program);
+        command.addAll(List.of(arguments));
+        command.addAll(List.of("--config", node().directory().resolve("etc").toString()));
+        return command;
+    }
+
+    @Override
+    List<String> prepare() {
+        return command("run");
+    }
+}

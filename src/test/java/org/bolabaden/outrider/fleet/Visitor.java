@@ -1,0 +1,72 @@
+package org.bolabaden.outrider.fleet;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.bolabaden.outrider.blackbox.Sidecar;
+
+/** A client with one source address. It keeps a connection for each node and host, as a browser does. For one thread at a time. */
+public final class Visitor implements AutoCloseable {
+    private final NamespaceSockets sockets;
+    private final String address;
+    private final Map<String, Connection> kept = new HashMap<>();
+
+    Visitor(NamespaceSockets sockets, String address) {
+        this.sockets = sockets;
+        this.address = address;
+    }
+
+    public Answer ask(FleetNode node, String url) {
+        return ask(node, Visit.of(url));
+    }
+
+    /** A visitor with a public address asks at the node's public address, any other at its private one. */
+    public Answer ask(FleetNode node, Visit visit) {
+        return askAt(address.startsWith(Fleet.PUBLIC) ? node.publicAddress() : node.privateAddress(), visit);
+    }
+
+    public Answer askAt(String target, Visit visit) {
+        String key = target + " " + visit.port() + " " + visit.tls() + " " + visit.host();
+        Connection old = kept.remove(key);
+        try {
+            return exchange(key, old != null ? old : new Connection(sockets, address, target, visit), visit);
+        } catch (IOException failed) {
+            // A server may close a kept connection at any time.
+            return old != null ? askAt(target, visit) : new Answer(0, Map.of(), failed.toString());
+        }
+    }
+
+    /** Asks until the answer has that status. */
+    public Answer awaitStatus(int status, FleetNode node, Visit visit) {
+        return await(status + " for " + visit + " at " + node.name())
+                .atMost(Sidecar.PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .until(() -> ask(node, visit), answer -> answer.status() == status);
+    }
+
+    public Answer awaitStatus(int status, FleetNode node, String url) {
+        return awaitStatus(status, node, Visit.of(url));
+    }
+
+    private Answer exchange(String key, Connection connection, Visit visit) throws IOException {
+        try {
+            Answer answer = connection.exchange(visit);
+            kept.put(key, connection);
+            return answer;
+        } catch (IOException failed) {
+            connection.close();
+            throw failed;
+        }
+    }
+
+    /** Closes its connections; the next request opens a new one. */
+    @Override
+    public void close() {
+        kept.values().forEach(Connection::close);
+        kept.clear();
+    }
+}
