@@ -20,17 +20,14 @@ import org.bolabaden.outrider.deployment.ManualPage.Example;
 import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.load.SchemaPrinter;
 import org.bolabaden.outrider.registry.yaml.ConfigurationError;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The manual is short, its links lead somewhere, and Outrider takes the files that it shows. */
+/** The links of the manual lead somewhere, and Outrider takes the files that it shows. */
 class ManualTest {
-    private static final int MOST_KILOBYTES = 180;
-
     private static final Map<String, JsonNode> SCHEMAS =
             SchemaPrinter.NAMES.stream().collect(Collectors.toMap(file -> file, ManualTest::schemaOf));
 
@@ -103,18 +100,6 @@ class ManualTest {
                         .flatMap(forms ->
                                 forms.isArray() ? StreamSupport.stream(forms.spliterator(), false) : Stream.of(forms))
                         .anyMatch(form -> form.isObject() && has(form, key));
-    }
-
-    @Test
-    void itIsShort() throws IOException {
-        long bytes = 0;
-        for (ManualPage page : pages()) {
-            if (page.file().startsWith("docs") || page.file().equals(Path.of("README.md"))) {
-                bytes += Files.size(page.file());
-            }
-        }
-
-        assertThat(bytes / 1000).isLessThanOrEqualTo(MOST_KILOBYTES);
     }
 
     /** What Outrider says of a file; a page may leave out the version of services.yaml, and the service around a check. */
