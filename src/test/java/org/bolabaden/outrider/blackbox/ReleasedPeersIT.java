@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.StreamSupport;
+import org.bolabaden.outrider.released.Released;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,9 +19,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node of an earlier release and one of today are peers, while a fleet is upgraded and when that is taken back. */
 @Execution(ExecutionMode.CONCURRENT)
+@ParameterizedClass
+@MethodSource(Released.EACH)
 class ReleasedPeersIT {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final int EARLIER = 1;
@@ -29,12 +35,15 @@ class ReleasedPeersIT {
     @TempDir
     Path directory;
 
+    @Parameter
+    Path release;
+
     private List<String> released;
     private NodesInNamespaces nodes;
 
     @BeforeEach
     void twoNodes() throws IOException {
-        released = ReleasedProgram.command();
+        released = ReleasedProgram.command(release.getFileName().toString());
         nodes = new NodesInNamespaces(directory, 2);
     }
 
@@ -72,6 +81,11 @@ class ReleasedPeersIT {
                                         .as(peerOf(number).toString())
                                         .isEqualTo("up")));
         await().atMost(SOON).until(() -> peerOf(TODAY).path("sent_token").asBoolean() == byToken);
+    }
+
+    /** Later releases prove that they have the token without sending it. */
+    private boolean sendsItsToken() {
+        return release.endsWith("7df14a8");
     }
 
     private void change(int by, String method, int node) {
@@ -119,11 +133,11 @@ class ReleasedPeersIT {
     @Test
     void withATokenTheyFindEachOtherWhoeverOfThemIsRestartedUpgradedOrSetBack() throws IOException {
         startBothAtOnce("token_file: " + Files.writeString(directory.resolve("token"), "s3cret\n") + ", ");
-        awaitPeers(true);
+        awaitPeers(sendsItsToken());
         assertDrainsAreShared();
 
         restart(TODAY, List.of());
-        awaitPeers(true);
+        awaitPeers(sendsItsToken());
         restart(EARLIER, released);
         assertDrainsAreShared();
 
@@ -135,7 +149,7 @@ class ReleasedPeersIT {
         assertDrainsAreShared();
 
         restart(EARLIER, released);
-        awaitPeers(true);
+        awaitPeers(sendsItsToken());
         assertDrainsAreShared();
     }
 }

@@ -22,30 +22,38 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.bolabaden.outrider.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.released.Released;
 import org.bolabaden.outrider.released.SchemaLines;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A sidecar that takes over from that of a release, with its files and its state: whoever reads it goes on reading. */
+@ParameterizedClass
+@MethodSource(Released.EACH)
 class ReleasedSidecarIT {
-    private static final Path FIRST = Released.releases().getFirst();
     private static final Pattern SERIES = Pattern.compile("([a-z_:]+)(?:\\{(.*)})? \\S+");
     private static final Pattern LABEL = Pattern.compile("([a-z_]+)=\"(?:[^\"\\\\]|\\\\.)*\"");
 
     @TempDir
-    static Path directory;
+    static Path directories;
+
+    @Parameter
+    Path release;
 
     private static Edge edge;
     private static Sidecar sidecar;
     private static JsonNode status;
     private static JsonNode redis;
 
-    @BeforeAll
-    static void takeOver() throws IOException {
+    @BeforeParameterizedClassInvocation
+    static void takeOver(Path release) throws IOException {
+        Path directory = Files.createDirectory(directories.resolve(release.getFileName()));
         Path tcp = directory.resolve("haproxy.cfg");
         Path http = directory.resolve("http.cfg");
-        Path state = Released.copyOf(FIRST.resolve("state"), directory.resolve("state"));
+        Path state = Released.copyOf(release.resolve("state"), directory.resolve("state"));
         try (Stream<Path> files = Files.walk(state)) {
             for (Path generation :
                     files.filter(file -> file.endsWith("generation.json")).toList()) {
@@ -63,29 +71,30 @@ class ReleasedSidecarIT {
                           - {input: "builtin:haproxy-tcp", output: %s}
                           - {input: "builtin:haproxy-http", output: %s}
                         """.formatted(edge.socket(), edge.masterSocket(), Sidecar.freePort(), tcp, http))
-                .services(Files.readString(FIRST.resolve("config/services.yaml")))
+                .services(Files.readString(release.resolve("config/services.yaml")))
                 .start();
         edge.start();
         sidecar.awaitEvent("haproxy_up", any -> true);
         status = sidecar.get("/api/v1/status").json();
         redis = sidecar.get("/api/v1/services/redis-main").json();
-        sidecar.services(Files.readString(FIRST.resolve("config/services.yaml")).replace("new.test", "newer.test"));
+        sidecar.services(
+                Files.readString(release.resolve("config/services.yaml")).replace("new.test", "newer.test"));
         sidecar.awaitEvent("output_written", written -> written.has("duration_ms"));
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() {
         sidecar.close();
         edge.close();
     }
 
     @Test
-    void whatWasDecidedHoldsOn() {
-        assertThat(status.path("registry").path("version").asText()).isEqualTo("066f3a92a9d3");
+    void whatWasDecidedHoldsOn() throws IOException {
+        assertThat(status.path("registry").path("version").asText()).isEqualTo(Released.registryVersion(release, 1));
         assertThat(status.path("drains"))
                 .hasSize(2)
                 .allSatisfy(drain -> assertThat(drain.path("reason").asText()).isEqualTo("kept for later"));
-        assertThat(redis.at("/primary/backend").asText()).isEqualTo("127.0.1.1:43115");
+        assertThat(redis.at("/primary/backend").asText()).isEqualTo(Released.primary(release));
     }
 
     @Test
@@ -133,7 +142,7 @@ class ReleasedSidecarIT {
     }
 
     /** What an answer has that is not described, or whose parts have names of their own. */
-    private static void add(SortedSet<String> today, String path, JsonNode answer) {
+    static void add(SortedSet<String> today, String path, JsonNode answer) {
         today.add(path + ": " + answer.getNodeType().name().toLowerCase(Locale.ROOT));
         if (answer.path("name").isTextual() && answer.has("status")) {
             today.add(path + " " + answer.path("name").asText());
@@ -148,23 +157,25 @@ class ReleasedSidecarIT {
 
     @Test
     void everySeriesHasItsNameAndLabels() throws IOException {
-        awaitAll("metrics.txt", ReleasedSidecarIT::series);
+        awaitAll("metrics.txt", () -> series(sidecar));
     }
 
-    /** Some is there only once HAProxy was read, or a check has failed. */
+    /** Some series exist only after HAProxy was read, or a check has failed. */
     private static void awaitAll(String file, Supplier<SortedSet<String>> today) throws IOException {
-        if (System.getProperty("outrider.record-release", "").isEmpty()) {
-            Set<String> before = Set.copyOf(Files.readAllLines(FIRST.resolve(file)));
-            try {
-                await().atMost(Sidecar.PATIENCE).until(() -> today.get().containsAll(before));
-            } catch (ConditionTimeoutException missing) {
-                // What it is, is said below.
-            }
+        Set<String> before = new TreeSet<>();
+        for (Path earlier : Released.releasesWith(file)) {
+            before.addAll(Files.readAllLines(earlier.resolve(file)));
+        }
+        try {
+            await().atMost(Sidecar.PATIENCE).until(() -> today.get().containsAll(before));
+        } catch (ConditionTimeoutException missing) {
+            // The assertion below names what is missing.
         }
         Released.assertStillOffered(file, today.get());
     }
 
-    private static SortedSet<String> series() {
+    /** The names and labels of the series that a sidecar exports. */
+    static SortedSet<String> series(Sidecar sidecar) {
         return sidecar.get("/metrics", "text/plain")
                 .body()
                 .lines()
@@ -184,7 +195,7 @@ class ReleasedSidecarIT {
 
     @Test
     void anEventHasTheFieldsThatItHad() throws IOException {
-        for (String line : Files.readAllLines(FIRST.resolve("events.jsonl"))) {
+        for (String line : Files.readAllLines(release.resolve("events.jsonl"))) {
             JsonNode before = new ObjectMapper().readTree(line);
             sidecar.events().stream()
                     .filter(event -> event.path("event").equals(before.path("event")))

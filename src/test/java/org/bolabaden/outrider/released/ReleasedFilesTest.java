@@ -24,12 +24,12 @@ import org.bolabaden.outrider.sentinel.PrimaryStateFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whoever wrote files for a release, reads its events or has its state goes on with them. */
 @Tag("slow")
 class ReleasedFilesTest {
-    private static final Path FIRST = Released.releases().getFirst();
-
     @TempDir
     Path directory;
 
@@ -53,9 +53,10 @@ class ReleasedFilesTest {
         Released.assertStillOffered("events.txt", today);
     }
 
-    @Test
-    void drainsHoldOn() throws IOException {
-        assertThat(DrainFile.in(FIRST.resolve("state"))
+    @ParameterizedTest
+    @MethodSource(Released.EACH)
+    void drainsHoldOn(Path release) throws IOException {
+        assertThat(DrainFile.in(release.resolve("state"))
                         .read(new NodeName("edge.test"))
                         .drains()
                         .all())
@@ -64,32 +65,35 @@ class ReleasedFilesTest {
                         "other.test kept for later true", "site.test/127.0.1.2:8080 kept for later true");
     }
 
-    @Test
-    void primariesAreRemembered() throws IOException {
-        assertThat(PrimaryStateFile.read(PrimaryStateFile.in(FIRST.resolve("state"))))
+    @ParameterizedTest
+    @MethodSource(Released.EACH)
+    void primariesAreRemembered(Path release) throws IOException {
+        assertThat(PrimaryStateFile.read(PrimaryStateFile.in(release.resolve("state"))))
                 .asString()
-                .contains("redis-main", "127.0.1.1:43115", "3 of 3 sentinels");
+                .contains("redis-main", Released.primary(release), " of 3 sentinels");
     }
 
-    @Test
-    void theRegistryThatWasRolledBackToIsServedAndTheHistoryIsThere() throws Exception {
-        Path state = Released.copyOf(FIRST.resolve("state"), directory.resolve("state"));
+    @ParameterizedTest
+    @MethodSource(Released.EACH)
+    void theRegistryThatWasRolledBackToIsServedAndTheHistoryIsThere(Path release) throws Exception {
+        Path state = Released.copyOf(release.resolve("state"), directory.resolve("state"));
         List<Event> complaints = new ArrayList<>();
         RegistryHistory history = new RegistryHistory(
                 new ConfigurationDirectory(Path.of("/var/lib/outrider-release/etc"), Map.of()), state, complaints::add);
-        NodeSettings settings = new ConfigurationDirectory(FIRST.resolve("config"), Map.of()).settings();
+        NodeSettings settings = new ConfigurationDirectory(release.resolve("config"), Map.of()).settings();
 
         assertThat(history.pinned(settings).orElseThrow().lastGood().registry().version())
-                .isEqualTo("066f3a92a9d3");
+                .isEqualTo(Released.registryVersion(release, 1));
         assertThat(history.generations())
                 .extracting(one -> one.version())
-                .containsExactly("fb058ab31863", "066f3a92a9d3");
+                .containsExactly(Released.registryVersion(release, 2), Released.registryVersion(release, 1));
         assertThat(complaints).isEmpty();
     }
 
-    @Test
-    void itsConfigurationHasNoMistake() {
-        assertThat(ConfigurationDirectory.ofFile(FIRST.resolve("config/services.yaml"), Map.of())
+    @ParameterizedTest
+    @MethodSource(Released.EACH)
+    void itsConfigurationHasNoMistake(Path release) {
+        assertThat(ConfigurationDirectory.ofFile(release.resolve("config/services.yaml"), Map.of())
                         .lint())
                 .isEmpty();
     }

@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.released.Released;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a release wrote is known as ours by the next one, and not taken for edited by hand. */
 class ReleasedOutputsTest {
@@ -19,9 +20,9 @@ class ReleasedOutputsTest {
     @TempDir
     Path directory;
 
-    @Test
-    void itsOutputsAndTheirHistoryAreKnown() throws IOException {
-        Path release = Released.releases().getFirst();
+    @ParameterizedTest
+    @MethodSource(Released.EACH)
+    void itsOutputsAndTheirHistoryAreKnown(Path release) throws IOException {
         List<Event> complaints = new ArrayList<>();
         OutputStore store = new OutputStore(
                 Released.copyOf(release.resolve("state/outputs"), directory.resolve("outputs")),
