@@ -53,7 +53,7 @@ class ArchitectureTest {
         map.put("sentinel", imports("files redis secret tls names registry observe"));
         map.put("drain", imports("files registry observe"));
         map.put("discovery", imports("files http traefik registry observe"));
-        map.put("docker", imports("discovery files http traefik process registry observe"));
+        map.put("docker", imports("files http traefik process registry observe"));
         map.put(
                 "peers",
                 imports("docker discovery http files redis secret tls names drain probe health registry observe"));
@@ -62,7 +62,7 @@ class ArchitectureTest {
         map.put("render", imports("files secret plan process registry observe"));
         map.put("haproxy", imports("files render plan drain sentinel health process registry observe"));
         map.put("traefik", imports("files tls render registry observe"));
-        map.put("importing", imports("docker discovery traefik haproxy secret registry observe"));
+        map.put("importing", imports("docker traefik haproxy secret registry observe"));
         map.put("overview", imports("drain health registry observe"));
         map.put("history", imports("overview files health registry observe"));
         map.put("statuspage", imports("history overview registry observe"));
@@ -118,6 +118,17 @@ class ArchitectureTest {
     private static String stage(JavaClass type) {
         String name = type.getPackageName();
         return name.startsWith(ROOT) ? name.substring(ROOT.length()).split("\\.", -1)[0] : "";
+    }
+
+    @Test
+    void theModelOfTraefikKnowsOnlyTheRegistrysReaders() {
+        ArchRuleDefinition.noClasses()
+                .that()
+                .resideInAPackage(ROOT + "traefik.model")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(ROOT + "render..", ROOT + "discovery..", ROOT + "traefik", "java.nio.file..")
+                .check(CLASSES);
     }
 
     @Test

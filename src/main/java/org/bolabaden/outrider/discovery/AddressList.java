@@ -1,6 +1,9 @@
 package org.bolabaden.outrider.discovery;
 
 import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.traefik.model.KeyTree;
+import org.bolabaden.outrider.traefik.model.Middleware;
 
 /**
  * The addresses that a middleware lets in, and whose it looks at.
@@ -14,6 +17,26 @@ record AddressList(List<String> ranges, int depth, List<String> excluded) {
     AddressList {
         ranges = List.copyOf(ranges);
         excluded = List.copyOf(excluded);
+    }
+
+    /** The list of an {@code ipAllowList} or {@code ipWhiteList}; empty for any other middleware. */
+    static Optional<AddressList> of(Middleware middleware) {
+        KeyTree list = middleware.settings();
+        return Optional.of(list.at("sourceRange").texts())
+                .filter(ranges -> middleware.type().matches("ip(allow|white)list") && !ranges.isEmpty())
+                .map(ranges -> new AddressList(
+                        ranges,
+                        list.at("ipStrategy", "depth").node().asInt(),
+                        list.at("ipStrategy", "excludedIPs").texts()));
+    }
+
+    /** The lists among these middlewares that would see a forwarding node's address in place of the client's. */
+    static List<AddressList> seeingNodes(List<Middleware> passed, NodeAddresses nodes) {
+        return passed.stream()
+                .flatMap(middleware -> of(middleware).stream())
+                .filter(list -> !list.looksPast(nodes))
+                .distinct()
+                .toList();
     }
 
     boolean readsForwarded() {

@@ -46,6 +46,7 @@ public final class DiscoveryStage implements Stage {
     private final StateFile kept;
     private final EventSink events;
     private final TraefikWatch traefik;
+    private final OwnOffers offers;
     private final SharedChallenges challenges;
     private final DrainedContainers drained =
             new DrainedContainers(() -> running().registry());
@@ -111,8 +112,8 @@ public final class DiscoveryStage implements Stage {
                 Duration.ZERO,
                 this::turn,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
-        this.traefik = new TraefikWatch(
-                files, Optional.ofNullable(words.get(self)), this::offered, drained::look, events, clock);
+        this.offers = new OwnOffers(Optional.ofNullable(words.get(self)), this::offered, clock);
+        this.traefik = new TraefikWatch(files, offers, drained::look, events);
         this.merged = merge(now, Optional.empty());
     }
 
@@ -176,7 +177,7 @@ public final class DiscoveryStage implements Stage {
 
     private Merged merge(Configuration now, Optional<Merged> before) {
         Map<NodeName, NodeOffers> latest = words;
-        Map<String, URI> containers = traefik.seen().containers();
+        Map<String, URI> containers = offers.seen().containers();
         SharedServices shared = SharedServices.of(now.settings(), now.registry(), latest, containers, clock.instant());
         pace = EdgeCheckPace.of(
                 shared.routes(),
@@ -221,7 +222,7 @@ public final class DiscoveryStage implements Stage {
         return files.get()
                 .settings()
                 .discovery()
-                .flatMap(wanted -> traefik.seen().offers());
+                .flatMap(wanted -> offers.seen().offers());
     }
 
     /** What each node said last of its Traefik, this one too. */
@@ -238,11 +239,11 @@ public final class DiscoveryStage implements Stage {
         words.forEach((node, word) -> offered.put(node, (int)
                 word.routes().stream().filter(route -> route.gone().isEmpty()).count()));
         List<String> advice = Stream.concat(
-                        traefik.advice().stream()
+                        offers.advice().stream()
                                 .flatMap(found -> found.lines(NodeAddresses.of(files.get()), words).stream()),
                         challenges.fault().stream())
                 .toList();
-        return new DiscoveryStatus(true, traefik.seen().home(), traefik.fault(), offered, advice);
+        return new DiscoveryStatus(true, offers.seen().home(), traefik.fault(), offered, advice);
     }
 
     /** Why this node's Traefik is held for dead; empty: it answers, or is not asked. */
@@ -280,14 +281,14 @@ public final class DiscoveryStage implements Stage {
     }
 
     private void shareChallenges(NodeSettings settings) {
-        traefik.advice()
+        offers.advice()
                 .ifPresent(found ->
                         own().ifPresent(word -> challenges.keep(settings, found.edge(), word, words.values())));
     }
 
     private synchronized boolean remerge(Configuration now) {
         Merged before = merged;
-        if (before.isOf(now, words, traefik.seen().containers())) {
+        if (before.isOf(now, words, offers.seen().containers())) {
             return false;
         }
         merged = merge(now, Optional.of(before));
@@ -316,7 +317,7 @@ public final class DiscoveryStage implements Stage {
         heard.get()
                 .forEach((node, said) -> silent.holding(node, said, Optional.ofNullable(all.get(node)), clock.instant())
                         .ifPresentOrElse(word -> all.put(node, word), () -> all.remove(node)));
-        traefik.seen()
+        offers.seen()
                 .offers()
                 .ifPresent(word -> all.put(now.registry().nameOf(now.settings().node()), word));
         return all;

@@ -1,12 +1,14 @@
 package org.bolabaden.outrider.discovery;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.EntryPoints;
-import org.bolabaden.outrider.traefik.TraefikLists;
+import org.bolabaden.outrider.traefik.model.EntryPoint;
+import org.bolabaden.outrider.traefik.model.KeyTree;
+import org.bolabaden.outrider.traefik.model.Middleware;
+import org.bolabaden.outrider.traefik.model.Router;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
  * Settings of a node's Traefik that make no difference on one host, and do where requests pass two.
@@ -30,55 +32,43 @@ record EdgeSettings(
     private static final List<String> EVERYBODY = List.of("0.0.0.0/0", "::/0");
 
     /** Reads them of the entry point at which the other nodes ask. */
-    static EdgeSettings read(TraefikLists.Lists lists, EntryPoints names) {
-        JsonNode edge =
-                named(lists.entryPoints(), names.secure().or(names::plain).orElse(""));
-        JsonNode forwarded = edge.path("forwardedHeaders");
+    static EdgeSettings read(TraefikConfig config, EntryPoints names) {
+        String name = names.secure().or(names::plain).orElse("");
+        EntryPoint edge = config.entryPoints().getOrDefault(name, new EntryPoint(name, KeyTree.MISSING));
         return new EdgeSettings(
-                duration(edge.at("/transport/respondingTimeouts/readTimeout").asText()),
-                forwarded.path("insecure").asBoolean() ? EVERYBODY : texts(forwarded.path("trustedIPs")),
-                texts(named(lists.routers(), "acme-http-bypass@internal").path("entryPoints")),
-                texts(named(lists.routers(), "acme-http@internal").path("entryPoints")),
-                lists.routers().stream()
-                        .map(router -> router.at("/tls/certResolver").asText())
-                        .filter(name -> !name.isEmpty())
+                edge.readTimeout(),
+                edge.forwardedHeaders().insecure()
+                        ? EVERYBODY
+                        : edge.forwardedHeaders().trustedIps(),
+                entryPointsOf("acme-http-bypass@internal", config),
+                entryPointsOf("acme-http@internal", config),
+                config.http().routers().values().stream()
+                        .map(router ->
+                                router.definition().at("tls", "certResolver").text())
+                        .filter(resolver -> !resolver.isEmpty())
                         .distinct()
                         .sorted()
                         .toList(),
-                lists.middlewares().stream()
+                config.http().middlewares().values().stream()
                         .filter(EdgeSettings::limitsByAddress)
-                        .map(one -> one.path("name").asText())
-                        .sorted()
+                        .map(Middleware::name)
                         .toList(),
-                lists.oldRules().orElse(false));
+                config.oldRules().orElse(false));
     }
 
-    private static boolean limitsByAddress(JsonNode middleware) {
-        JsonNode source = middleware.at("/rateLimit/sourceCriterion");
-        return middleware.has("rateLimit")
-                && middleware.has("usedBy")
-                && middleware.path("name").asText().indexOf(':') < 0
-                && !source.has("requestHeaderName")
-                && !source.has("requestHost")
-                && source.path("ipStrategy").isEmpty();
+    private static boolean limitsByAddress(Middleware middleware) {
+        KeyTree source = middleware.settings().at("sourceCriterion");
+        return middleware.type().equals("ratelimit")
+                && middleware.definition().at("usedBy").exists()
+                && middleware.name().indexOf(':') < 0
+                && !source.at("requestHeaderName").exists()
+                && !source.at("requestHost").exists()
+                && source.at("ipStrategy").keys().isEmpty();
     }
 
-    private static JsonNode named(List<JsonNode> list, String name) {
-        return list.stream()
-                .filter(one -> one.path("name").asText().equals(name))
-                .findFirst()
-                .orElse(MissingNode.getInstance());
-    }
-
-    private static List<String> texts(JsonNode list) {
-        return list.valueStream().map(JsonNode::asText).toList();
-    }
-
-    /** As Go writes a second and more: {@code 1m0s}. */
-    private static Optional<Duration> duration(String text) {
-        return Optional.of(text)
-                .filter(time -> time.matches("([0-9]{1,7}h)?([0-9]{1,2}m)?[0-9]{1,2}(\\.[0-9]{1,9})?s"))
-                .map(time -> Duration.parse("PT" + time))
-                .filter(Duration::isPositive);
+    private static List<String> entryPointsOf(String router, TraefikConfig config) {
+        return Optional.ofNullable(config.http().routers().get(router))
+                .map(Router::entryPoints)
+                .orElse(List.of());
     }
 }

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.discovery;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.discovery.TraefikContents.EntryPoint;
 import org.bolabaden.outrider.registry.EntryPoints;
 import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.traefik.model.EntryPoint;
 
 /**
  * The two entry points of a node's Traefik that visitors use, and where the other nodes reach them.
@@ -46,7 +46,7 @@ record NodeEdge(EntryPoints names, URI url, Optional<URI> plainUrl) {
                         plain,
                         there.filter(EntryPoint::tls).isPresent(),
                         plain.map(entryPoints::get)
-                                .filter(EntryPoint::redirects)
+                                .flatMap(EntryPoint::redirect)
                                 .isPresent()),
                 url,
                 plain.map(name -> plain(url, asTheyAre ? plainPort.orElse(HTTP) : HTTP)));

@@ -13,11 +13,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.discovery.TraefikContents.Router;
-import org.bolabaden.outrider.discovery.TraefikContents.Target;
 import org.bolabaden.outrider.registry.DiscoveryRules;
 import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.traefik.model.ChainResolver;
+import org.bolabaden.outrider.traefik.model.Middleware;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.Reach;
+import org.bolabaden.outrider.traefik.model.Router;
+import org.bolabaden.outrider.traefik.model.Rule;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.traefik.model.TraefikService;
 
 /**
  * Says of each router that a Traefik has whether the other nodes can serve it too, and if not, why. Pure.
@@ -27,7 +33,6 @@ import org.bolabaden.outrider.registry.NodeName;
  * @param nodes where requests of other nodes come from
  */
 record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
-    private static final Target NOWHERE = new Target(Optional.empty(), 0, false, false);
 
     /**
      * What came of it.
@@ -57,43 +62,43 @@ record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
         }
     }
 
-    Judged judge(TraefikContents contents, NodeEdge edge, Instant now) {
+    Judged judge(TraefikConfig contents, NodeEdge edge, Instant now) {
         Map<String, OfferedRoute> offered = new LinkedHashMap<>();
         List<AtHome> home = new ArrayList<>();
         Set<String> closed = new TreeSet<>();
         List<AddressGuard> guards = new ArrayList<>();
         Map<String, URI> containers = new HashMap<>();
-        for (Router router : contents.routers()) {
+        ChainResolver chains = new ChainResolver(contents);
+        for (Router router : contents.http().routers().values()) {
             try {
-                RuleReach reach = reach(router);
-                if (hasOwnTls(router)) {
+                Rule reach = reach(router);
+                if (router.hasOwnTlsOptions()) {
                     closed.addAll(reach.hosts());
                 }
                 for (String host : hosts(router, reach)) {
                     Optional<String> own = ownName(host);
                     if (own.isPresent()) {
                         home.add(new AtHome(
-                                name(router, contents), router.rule(), own.get(), List.of(host), router.priority()));
+                                router.shortName(), router.ruleText(), own.get(), List.of(host), router.priority()));
                         continue;
                     }
-                    OfferedRoute route = route(router, reach, host, contents, edge, now);
+                    OfferedRoute route = route(router, reach, host, contents, passed(router, chains), edge, now);
                     offered.merge(host + " " + route.rule(), route, OfferRules::both);
-                    Optional.ofNullable(contents.services().get(router.service()))
-                            .flatMap(Target::server)
+                    Optional.ofNullable(contents.http().services().get(router.service()))
+                            .flatMap(TraefikService::firstServer)
                             .filter(container -> route.login())
                             .ifPresent(container -> containers.put(route.key(), container));
                 }
             } catch (StaysException reason) {
                 boolean serves = router.enabled() && isAtEdge(router, edge);
                 home.add(new AtHome(
-                        name(router, contents),
-                        router.rule(),
+                        router.shortName(),
+                        router.ruleText(),
                         String.valueOf(reason.getMessage()),
                         serves ? named(router) : List.of(),
                         router.priority()));
                 if (serves) {
-                    AddressGuard.of(router, PassedMiddlewares.of(router, contents.middlewares()), nodes)
-                            .ifPresent(guards::add);
+                    AddressGuard.of(router, passed(router, chains), nodes).ifPresent(guards::add);
                 }
             }
         }
@@ -109,9 +114,16 @@ record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
     }
 
     private static List<String> named(Router router) {
-        return OldRules.read(router)
-                .map(rule -> List.copyOf(new RuleReach(rule).hosts()))
-                .orElse(List.of());
+        return router.rule().map(rule -> List.copyOf(rule.hosts())).orElse(List.of());
+    }
+
+    /** The middlewares of all passages that begin at the router. */
+    private static List<Middleware> passed(Router router, ChainResolver chains) {
+        return router.entryPoints().stream()
+                .flatMap(entryPoint -> chains.passages(router, entryPoint).stream())
+                .flatMap(passage -> passage.middlewares().stream())
+                .distinct()
+                .toList();
     }
 
     private static boolean isAtEdge(Router router, NodeEdge edge) {
@@ -141,43 +153,28 @@ record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
         return one.secure() ? one.withPlain(other) : other.withPlain(one);
     }
 
-    private static RuleReach reach(Router router) throws StaysException {
+    private static Rule reach(Router router) throws StaysException {
         if (!router.enabled()) {
             throw new StaysException("Traefik found a mistake in it, and does not serve it");
         }
         if (router.service().endsWith("@internal")) {
             throw new StaysException("it leads to Traefik's own service " + router.service());
         }
-        try {
-            RouterRule rule = RuleReader.read(router.rule());
-            return new RuleReach(
-                    router.oldRule()
-                            ? OldRules.translate(rule)
-                                    .orElseThrow(() -> new StaysException(
-                                            "its rule is in the syntax of Traefik 2, and cannot be said in that of"
-                                                    + " Traefik 3"))
-                            : rule);
-        } catch (IllegalArgumentException unreadable) {
-            throw new StaysException("its rule cannot be read: " + unreadable.getMessage());
-        }
+        return router.rule()
+                .orElseThrow(() -> new StaysException(
+                        "its rule cannot be read: " + router.ruleFault().orElse("")));
     }
 
-    private static boolean hasOwnTls(Router router) {
-        return router.tlsOptions()
-                .filter(options -> !options.isEmpty() && !options.equals("default"))
-                .isPresent();
-    }
-
-    private Set<String> hosts(Router router, RuleReach reach) throws StaysException {
-        if (hasOwnTls(router)) {
+    private Set<String> hosts(Router router, Rule reach) throws StaysException {
+        if (router.hasOwnTlsOptions()) {
             throw new StaysException("it has TLS options of its own ("
                     + router.tlsOptions().orElse("") + "), which other nodes cannot ask of visitors");
         }
         Set<String> hosts = reach.hosts();
-        if (hosts.isEmpty() || reach.takesOthers()) {
+        if (hosts.isEmpty() || reach.reachOfAnyHost() != Reach.NOTHING) {
             throw new StaysException("its rule names no host that all its requests are for");
         }
-        if (reach.rule().matchers().anyMatch(matcher -> matcher.name().equals("clientip"))) {
+        if (reach.usesClientIp()) {
             throw new StaysException("its rule asks for the visitor's address, and would see that of another node");
         }
         if (hosts.stream().allMatch(host -> ownName(host).isPresent())) {
@@ -217,7 +214,13 @@ record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
     }
 
     private OfferedRoute route(
-            Router router, RuleReach reach, String host, TraefikContents contents, NodeEdge edge, Instant now)
+            Router router,
+            Rule reach,
+            String host,
+            TraefikConfig contents,
+            List<Middleware> passed,
+            NodeEdge edge,
+            Instant now)
             throws StaysException {
         boolean tls = router.tlsOptions().isPresent();
         Optional<String> entryPoint = tls ? edge.names().secure() : edge.names().plain();
@@ -226,23 +229,26 @@ record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
                     + (tls ? " with TLS" : " without TLS") + ", where other nodes do not ask"
                     + entryPoint.map(name -> ", expected " + name).orElse(""));
         }
-        PassedMiddlewares passed = PassedMiddlewares.of(router, contents.middlewares());
-        Target target = contents.services().getOrDefault(router.service(), NOWHERE);
-        RouterRule rule = RuleForHost.of(reach.rule(), host);
+
+        TraefikService target = contents.http()
+                .services()
+                .getOrDefault(router.service(), TraefikService.unknown(Protocol.HTTP, router.service()));
+        Rule rule = reach.restrictedTo(host);
         OfferedRoute route = new OfferedRoute(
-                name(router, contents),
+                router.shortName(),
                 router.service().replaceFirst("@.*", ""),
                 target.port(),
                 rule.text(),
                 host,
-                rule instanceof RouterRule.Matcher,
-                new RuleReach(rule).path(host).orElse("/"),
+                rule instanceof Rule.Matcher,
+                rule.examplePath(host).orElse("/"),
                 router.priority(),
                 tls,
                 !tls || edge.names().redirects(),
-                passed.askForLogin(),
+                passed.stream()
+                        .anyMatch(one -> one.guards() && AddressList.of(one).isEmpty()),
                 allowed(passed),
-                target.http2(),
+                target.h2c(),
                 target.sticky(),
                 now,
                 Optional.empty());
@@ -253,20 +259,9 @@ record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
         return route;
     }
 
-    /** Traefik puts the entry point's name before that of a router which listens at one with TLS and one without. */
-    private static String name(Router router, TraefikContents contents) {
-        return router.entryPoints().stream()
-                .filter(entryPoint -> router.name().startsWith(entryPoint + "-"))
-                .map(entryPoint -> router.name().substring(entryPoint.length() + 1))
-                .filter(rest -> contents.routers().stream()
-                        .anyMatch(other -> other.name().equals(rest)))
-                .findFirst()
-                .orElse(router.name());
-    }
-
     /** What the other nodes have to look at in this one's place. */
-    private List<String> allowed(PassedMiddlewares passed) throws StaysException {
-        List<AddressList> lists = passed.listsThatSee(nodes);
+    private List<String> allowed(List<Middleware> passed) throws StaysException {
+        List<AddressList> lists = AddressList.seeingNodes(passed, nodes);
         if (lists.isEmpty()) {
             return List.of();
         }

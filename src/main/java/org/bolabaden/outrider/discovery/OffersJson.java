@@ -13,7 +13,8 @@ import org.bolabaden.outrider.registry.AddressRange;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.EntryPoints;
 import org.bolabaden.outrider.registry.HostName;
-import org.bolabaden.outrider.traefik.RuleParser;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
  * {@link NodeOffers} as JSON, among what a node says of itself. Whoever says something that cannot be, says it of that route
@@ -146,10 +147,10 @@ public final class OffersJson {
     /** Whether it may stand in a proxy's configuration, and is for its host alone. */
     static boolean canBe(OfferedRoute route) {
         return route.rule().matches(PRINTABLE)
-                && RuleParser.isRule(route.rule())
+                && Rule.fault(route.rule(), Protocol.HTTP).isEmpty()
                 && route.router().matches(PRINTABLE)
                 && OfferRules.isFull(route.host())
-                && RuleForHost.isFor(RuleReader.read(route.rule()), route.host())
+                && Rule.asWritten(route.rule()).isRestrictedTo(route.host())
                 && canBe(route.priority())
                 && route.path().matches("/[\\x21-\\x7e]{0,1000}")
                 && route.allowed().stream()

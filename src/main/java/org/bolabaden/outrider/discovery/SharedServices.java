@@ -22,6 +22,7 @@ import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.ServedHost;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
+import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
  * The registry that runs: a service for each route that all nodes share, beside those of the files.
@@ -142,8 +143,7 @@ record SharedServices(List<SharedRoute> routes, Registry registry) {
         }
 
         private static boolean takes(OfferedRoute route, String path) {
-            return new RuleReach(RuleReader.read(route.rule())).answer(route.host(), path.replaceFirst("[?].*", ""))
-                    != RuleReach.Answer.NO;
+            return Rule.asWritten(route.rule()).answer(route.host(), path.replaceFirst("[?].*", "")) != Rule.Answer.NO;
         }
 
         private DiscoveredRoute route(SharedRoute shared, List<SharedRoute> all, Map<BackendId, URI> plainEdges) {

@@ -4,15 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
@@ -23,11 +19,11 @@ import org.bolabaden.outrider.registry.DiscoverySettings;
 import org.bolabaden.outrider.registry.Node;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.traefik.ApiRouter;
 import org.bolabaden.outrider.traefik.QuietWrites;
 import org.bolabaden.outrider.traefik.TraefikApi;
 import org.bolabaden.outrider.traefik.TraefikLists;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
  * Follows what the Traefik beside us has, on a thread of its own. It asks for the counts four times a second and for the routers once;
@@ -45,66 +41,41 @@ final class TraefikWatch implements AutoCloseable {
     private static final URI USUAL_API = URI.create("http://127.0.0.1:8080");
 
     private final Supplier<Configuration> files;
-    private final Runnable changed;
+    private final OwnOffers offers;
     private final Consumer<TraefikApi> asker;
     private final EventSink events;
-    private final InstantSource clock;
+
     private final Worker worker;
-    private volatile Seen seen;
-    private volatile Optional<EdgeAdvice> advice = Optional.empty();
+
     // Of the thread that looks.
     private final ApiRouter router = new ApiRouter();
     private Optional<TraefikApi> answering = Optional.empty();
-    private Optional<Judgement> last = Optional.empty();
+
     private final TraefikLists reader = new TraefikLists();
-    private Optional<Read> read = Optional.empty();
+    private Optional<Boolean> tlsChallenge = Optional.empty();
     private Optional<JsonNode> counts = Optional.empty();
     private long askedForSettings;
     private long looked = System.nanoTime() - PACE.toNanos();
     private long asked = looked;
     private Optional<Configuration> lookedBy = Optional.empty();
-    private OfferHistory history;
+
     private int failures;
     private volatile Optional<String> fault = Optional.empty();
     private volatile boolean silent;
 
     /**
-     * What came of the last look that succeeded.
-     *
-     * @param offers what the others are told; empty: nothing was ever seen
-     * @param home what stays here
-     * @param containers behind a login, by the keys of their routes
-     */
-    record Seen(Optional<NodeOffers> offers, List<AtHome> home, Map<String, URI> containers) {}
-
-    /** What the API said, and what that means. */
-    private record Read(TraefikLists.Lists lists, TraefikContents contents) {}
-
-    /** What came of contents by rules: the same, for as long as both are. */
-    private record Judgement(TraefikContents contents, NodeEdge edge, OfferRules rules, OfferRules.Judged judged) {}
-
-    /**
      * Looks at nothing before its start.
      *
      * @param files what the user's files say
-     * @param known what an earlier process told the others
-     * @param changed is run when there is something else to tell
+     * @param offers is given each configuration
      * @param asker may ask it more once a second
      */
-    TraefikWatch(
-            Supplier<Configuration> files,
-            Optional<NodeOffers> known,
-            Runnable changed,
-            Consumer<TraefikApi> asker,
-            EventSink events,
-            InstantSource clock) {
+    TraefikWatch(Supplier<Configuration> files, OwnOffers offers, Consumer<TraefikApi> asker, EventSink events) {
         this.files = files;
-        this.changed = changed;
+        this.offers = offers;
         this.asker = asker;
         this.events = events;
-        this.clock = clock;
-        this.seen = new Seen(known, List.of(), Map.of());
-        this.history = OfferHistory.of(known.map(NodeOffers::routes).orElse(List.of()));
+
         this.worker = new Worker(
                 "discovery-traefik",
                 LONGEST_LOOK,
@@ -116,15 +87,6 @@ final class TraefikWatch implements AutoCloseable {
 
     void start() {
         worker.start();
-    }
-
-    Seen seen() {
-        return seen;
-    }
-
-    /** What its settings mean beside other nodes; empty: it was not seen yet. */
-    Optional<EdgeAdvice> advice() {
-        return advice;
     }
 
     /** Why Traefik cannot be asked; empty: it can. */
@@ -188,12 +150,12 @@ final class TraefikWatch implements AutoCloseable {
 
     private void look(DiscoverySettings wanted, Configuration now) {
         try {
-            Read found = read(wanted, now);
+            TraefikConfig found = read(wanted, now);
             if (failures >= TOLD_AT) {
                 events.emit(Event.info("traefik_api_recovered")
                         .reason(answering.map(TraefikApi::toString).orElse("") + " answers"));
             }
-            take(found, edge(wanted, now), now);
+            offers.take(found, edge(wanted, now), now, this::usesTlsChallenge);
             failures = 0;
             fault = Optional.empty();
             QuietWrites.prepare(now.settings().templates());
@@ -226,7 +188,7 @@ final class TraefikWatch implements AutoCloseable {
     }
 
     /** Asks one after the other, first the one that answered last; where none does, and nobody said where, by a router of our own. */
-    private Read read(DiscoverySettings wanted, Configuration now) throws IOException {
+    private TraefikConfig read(DiscoverySettings wanted, Configuration now) throws IOException {
         List<TraefikApi> places = new ArrayList<>(places(wanted, now.settings().traefik()));
         boolean set = wanted.traefik().or(now.settings().traefik()::api).isPresent();
         answering
@@ -259,84 +221,25 @@ final class TraefikWatch implements AutoCloseable {
         throw new IOException(String.join(", ", faults));
     }
 
-    private Read read(TraefikApi place, Configuration now) throws IOException {
+    private TraefikConfig read(TraefikApi place, Configuration now) throws IOException {
         JsonNode overview =
                 counts.isPresent() && answering.equals(Optional.of(place)) ? counts.get() : place.overview();
-        Read found = understood(reader.read(place, overview, now.settings().templates()));
-        if (!found.contents().isWhole()) {
-            found = understood(reader.read(place, overview, now.settings().templates()));
+        TraefikConfig found = reader.read(place, overview, now.settings().templates());
+        if (!found.isWhole()) {
+            found = reader.read(place, overview, now.settings().templates());
         }
         answering = Optional.of(place);
-        read = Optional.of(found);
+
         return found;
     }
 
-    private Read understood(TraefikLists.Lists lists) {
-        return read.filter(known -> known.lists().equals(lists))
-                .orElseGet(() -> new Read(lists, ContentsReader.read(lists)));
-    }
-
-    /** Its resolvers are dear to ask for, and change with a restart alone. */
-    private boolean usesTlsChallenge(EdgeSettings settings) {
-        Optional<EdgeAdvice> known = advice.filter(before -> before.edge().equals(settings)
-                && failures == 0
-                && looked - askedForSettings < BETWEEN_SETTINGS.toNanos());
-        if (known.isPresent()) {
-            return known.get().tlsChallenge();
+    /** Reading the resolvers needs a support dump, and they change only with a restart, so the answer is kept for ten minutes. */
+    private boolean usesTlsChallenge() {
+        if (tlsChallenge.isEmpty() || failures > 0 || looked - askedForSettings >= BETWEEN_SETTINGS.toNanos()) {
+            askedForSettings = looked;
+            tlsChallenge = answering.map(TraefikApi::usesTlsChallenge);
         }
-        askedForSettings = looked;
-        return !settings.resolvers().isEmpty()
-                && answering.filter(TraefikApi::usesTlsChallenge).isPresent();
-    }
-
-    private void take(Read found, URI url, Configuration now) {
-        TraefikContents contents = found.contents();
-        Registry registry = now.registry();
-        NodeEdge edge = NodeEdge.find(url, now.settings().traefik(), contents.entryPoints());
-        OfferRules.Judged judged = judge(
-                contents,
-                edge,
-                new OfferRules(registry.nameOf(now.settings().node()), registry.discovery(), NodeAddresses.of(now)));
-        Set<String> providers = contents.routers().stream()
-                .map(TraefikContents.Router::provider)
-                .collect(Collectors.toSet());
-        history = history.seen(judged.offered(), providers, clock.instant()).without(judged.kept());
-        EdgeSettings settings = EdgeSettings.read(found.lists(), edge.names());
-        Seen next = new Seen(
-                Optional.of(new NodeOffers(
-                        edge.url(),
-                        edge.plainUrl(),
-                        edge.names(),
-                        history.routes(),
-                        List.copyOf(judged.closed()),
-                        judged.home().stream()
-                                .flatMap(one -> one.hosts().stream()
-                                        .map(host -> new NodeOffers.HomeRouter(host, one.priority())))
-                                .toList(),
-                        settings.readTimeout())),
-                judged.home(),
-                judged.containers());
-        boolean news =
-                !next.offers().equals(seen.offers()) || !next.containers().equals(seen.containers());
-        seen = next;
-        if (news) {
-            changed.run();
-        }
-        advice = Optional.of(new EdgeAdvice(
-                settings,
-                usesTlsChallenge(settings),
-                edge.names().certified()
-                        || now.settings().traefik().certificateResolver().isPresent()));
-    }
-
-    private OfferRules.Judged judge(TraefikContents contents, NodeEdge edge, OfferRules rules) {
-        OfferRules.Judged judged = last.filter(known -> known.contents().equals(contents)
-                        && known.edge().equals(edge)
-                        && known.rules().equals(rules))
-                .map(Judgement::judged)
-                .orElseGet(() -> rules.judge(contents, edge, clock.instant()));
-        last = Optional.of(new Judgement(contents, edge, rules, judged));
-        return judged;
+        return tlsChallenge.orElse(false);
     }
 
     private static URI edge(DiscoverySettings wanted, Configuration now) {

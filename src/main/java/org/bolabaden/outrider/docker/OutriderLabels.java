@@ -8,9 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.discovery.RuleHosts;
 import org.bolabaden.outrider.docker.Container.Port;
 import org.bolabaden.outrider.registry.Section;
+import org.bolabaden.outrider.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
  * Reads the labels of Outrider's own. One that is wrong concerns its container alone. Pure.
@@ -26,7 +27,6 @@ final class OutriderLabels {
     private static final String HTTP = "outrider.http";
     private static final Pattern PORTS = Pattern.compile("(?:([0-9]{1,5}):)?([0-9]{1,5})");
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9.-]+)(?::([0-9]{1,5}))?");
-    private static final String ROUTERS = "traefik.http.routers.";
 
     private final List<PublishedService> offers = new ArrayList<>();
     private final List<NodeContainers.NotReached> home = new ArrayList<>();
@@ -48,12 +48,12 @@ final class OutriderLabels {
     }
 
     private void withhold(Container container) {
-        container.labels().forEach((label, value) -> {
-            String name = label.toLowerCase(Locale.ROOT);
-            if (name.startsWith(ROUTERS) && name.endsWith(".rule")) {
-                withheld.addAll(RuleHosts.named(value));
-            }
-        });
+        LabelAdapter.read(container.labels())
+                .http()
+                .routers()
+                .values()
+                .forEach(router ->
+                        withheld.addAll(Rule.readOrGuess(router.ruleText()).hosts()));
     }
 
     private void tcp(Container container, String value) {

@@ -260,7 +260,8 @@ public record BackendHealth(
 
     /** A backend of which nothing is known: no traffic before its first passed check. */
     public static BackendHealth unverified(Instant now) {
-        return begun(new State.Unverified(), now, "no check has finished yet", Optional.empty(), Rule.FIRST_CHECK);
+        return begun(
+                new State.Unverified(), now, "no check has finished yet", Optional.empty(), DecidingRule.FIRST_CHECK);
     }
 
     /**
@@ -269,11 +270,16 @@ public record BackendHealth(
      * @param address where HAProxy sends its sessions
      */
     public static BackendHealth adopted(Instant now, InetAddress address) {
-        return begun(new State.Up(), now, "it was serving when Outrider started", Optional.of(address), Rule.ADOPTED);
+        return begun(
+                new State.Up(),
+                now,
+                "it was serving when Outrider started",
+                Optional.of(address),
+                DecidingRule.ADOPTED);
     }
 
     private static BackendHealth begun(
-            State state, Instant now, String reason, Optional<InetAddress> address, Rule rule) {
+            State state, Instant now, String reason, Optional<InetAddress> address, DecidingRule rule) {
         return new BackendHealth(
                 state,
                 new Verdict(state.status(), now, reason, address, rule, Evidence.NONE),

@@ -25,8 +25,8 @@ public final class HealthEvents {
         Status from = change.before().status();
         Status to = change.after().status();
         if (from == to) {
-            boolean news = change.after().rule() == Rule.NEVER_PASSED
-                    && change.before().rule() != Rule.NEVER_PASSED;
+            boolean news = change.after().rule() == DecidingRule.NEVER_PASSED
+                    && change.before().rule() != DecidingRule.NEVER_PASSED;
             return news ? Optional.of(event(Event.warn("check_never_passed"), change, from)) : Optional.empty();
         }
         return switch (to) {

@@ -18,10 +18,15 @@ import org.bolabaden.outrider.probe.FailureReason;
  * @param evidence what the rule went by
  */
 public record Verdict(
-        Status status, Instant since, String reason, Optional<InetAddress> address, Rule rule, Evidence evidence) {
+        Status status,
+        Instant since,
+        String reason,
+        Optional<InetAddress> address,
+        DecidingRule rule,
+        Evidence evidence) {
     /** One that was not made here: an assumption, or somebody else's word. */
     public Verdict(Status status, Instant since, String reason, Optional<InetAddress> address) {
-        this(status, since, reason, address, Rule.TOLD, Evidence.NONE);
+        this(status, since, reason, address, DecidingRule.TOLD, Evidence.NONE);
     }
 
     /** The judgements there are. */
@@ -45,12 +50,12 @@ public record Verdict(
 
     /** Whether it is up only because it served before: no check of ours has passed yet. */
     public boolean adopted() {
-        return rule == Rule.ADOPTED || (rule == Rule.NEVER_PASSED && up());
+        return rule == DecidingRule.ADOPTED || (rule == DecidingRule.NEVER_PASSED && up());
     }
 
     /** Whether it is down by a check that has never passed: it may ask the wrong question, or ask in the wrong place. */
     public boolean doubtful() {
-        return rule == Rule.NEVER_PASSED && status == Status.DOWN;
+        return rule == DecidingRule.NEVER_PASSED && status == Status.DOWN;
     }
 
     /** Whether it is down because its name leads to what the registry may not use on this node. */

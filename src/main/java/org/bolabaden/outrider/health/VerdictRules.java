@@ -30,16 +30,16 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
         Verdict was = before.verdict();
         boolean suspected = next instanceof State.Suspected;
         if (next instanceof State.Unpassed) {
-            return was.rule() == Rule.NEVER_PASSED && was.up() ? was : unpassed(now);
+            return was.rule() == DecidingRule.NEVER_PASSED && was.up() ? was : unpassed(now);
         }
         if (suspected) {
-            return was.rule() == Rule.ISOLATION ? was : suspicion(now);
+            return was.rule() == DecidingRule.ISOLATION ? was : suspicion(now);
         }
         if (before.state() instanceof State.Suspected && next.status() == Status.UP) {
             was = before.silence().map(TimeoutStreak::before).orElse(was);
         }
         if (result.failure().filter(FailureReason::isForbidden).isPresent()) {
-            return was.isForbidden() ? was : verdict(Status.DOWN, now, FORBIDDEN, Rule.FALL, 1);
+            return was.isForbidden() ? was : verdict(Status.DOWN, now, FORBIDDEN, DecidingRule.FALL, 1);
         }
         Status status = next.status() == Status.UP && flap.heldDown() ? Status.HELD : next.status();
         boolean sameHold = flap.heldDownSince().equals(was.evidence().heldDownSince());
@@ -50,15 +50,20 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
             case UNVERIFIED -> was;
             case UP -> up(was, now);
             case HELD ->
-                verdict(status, now, held(now), Rule.FLAP, rules.thresholds().rise());
-            case ABSENT -> verdict(status, now, "its node has no container of it now", Rule.ABSENT, 1);
+                verdict(
+                        status,
+                        now,
+                        held(now),
+                        DecidingRule.FLAP,
+                        rules.thresholds().rise());
+            case ABSENT -> verdict(status, now, "its node has no container of it now", DecidingRule.ABSENT, 1);
             case DOWN -> down(now);
         };
     }
 
     private Verdict confirmed(Verdict was, Instant now) {
-        String served = was.rule() == Rule.NEVER_PASSED ? "it served before" : was.reason();
-        return verdict(was.status(), now, served + ", and a check has passed since", Rule.FIRST_CHECK, 1);
+        String served = was.rule() == DecidingRule.NEVER_PASSED ? "it served before" : was.reason();
+        return verdict(was.status(), now, served + ", and a check has passed since", DecidingRule.FIRST_CHECK, 1);
     }
 
     private Verdict unpassed(Instant now) {
@@ -67,23 +72,23 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
                 Status.UP,
                 now,
                 "it was serving and stays, though our check has never passed: " + why,
-                Rule.NEVER_PASSED,
+                DecidingRule.NEVER_PASSED,
                 rules.thresholds().fall());
     }
 
     private Verdict up(Verdict was, Instant now) {
         if (before.state() instanceof State.Unverified || was.status() == Status.ABSENT) {
-            return verdict(Status.UP, now, "its first check passed", Rule.FIRST_CHECK, 1);
+            return verdict(Status.UP, now, "its first check passed", DecidingRule.FIRST_CHECK, 1);
         }
         if (was.status() == Status.HELD) {
             String after = was.evidence()
                     .heldDownSince()
                     .map(since -> ", after " + seconds(Duration.between(since, now)))
                     .orElse("");
-            return verdict(Status.UP, now, "it no longer comes and goes: released" + after, Rule.FLAP, 0);
+            return verdict(Status.UP, now, "it no longer comes and goes: released" + after, DecidingRule.FLAP, 0);
         }
         int rise = rules.thresholds().rise();
-        return verdict(Status.UP, now, rise + " checks in a row passed", Rule.RISE, rise);
+        return verdict(Status.UP, now, rise + " checks in a row passed", DecidingRule.RISE, rise);
     }
 
     private Verdict down(Instant now) {
@@ -94,7 +99,7 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
                         .map(line -> " (" + line + ")")
                         .orElse("");
         if (before.state() instanceof State.Unverified || before.state() instanceof State.Absent) {
-            return verdict(Status.DOWN, now, "its first check failed: " + why, Rule.FIRST_CHECK, 1);
+            return verdict(Status.DOWN, now, "its first check failed: " + why, DecidingRule.FIRST_CHECK, 1);
         }
         int fall = rules.thresholds().fall();
         String reason = fall + " checks in a row failed, the last: " + why;
@@ -102,7 +107,7 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
             reason += "; it comes and goes (" + penalty(now) + "), so that it is held down even when its checks pass";
         }
         boolean doubtful = before.served() && !rules.credit().proven();
-        return verdict(Status.DOWN, now, reason, doubtful ? Rule.NEVER_PASSED : Rule.FALL, fall);
+        return verdict(Status.DOWN, now, reason, doubtful ? DecidingRule.NEVER_PASSED : DecidingRule.FALL, fall);
     }
 
     private Verdict suspicion(Instant now) {
@@ -113,7 +118,7 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
                 now,
                 fall + " checks in a row failed, the last: " + why
                         + "; but no other host was heard since, so that this node may be cut off: held as it was",
-                Rule.ISOLATION,
+                DecidingRule.ISOLATION,
                 fall);
     }
 
@@ -125,7 +130,7 @@ record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeRes
                         .orElse("");
     }
 
-    private Verdict verdict(Status status, Instant now, String reason, Rule rule, int checks) {
+    private Verdict verdict(Status status, Instant now, String reason, DecidingRule rule, int checks) {
         Verdict was = before.verdict();
         Instant since = status == was.status() ? was.since() : now;
         int penalty = (int) Math.round(flap.penalty(now));

@@ -8,7 +8,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.discovery.RuleHosts;
 
 /**
  * Reads the conditions of a haproxy.cfg that go by hosts, paths or addresses. Pure.

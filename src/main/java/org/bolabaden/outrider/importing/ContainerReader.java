@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.discovery.RuleHosts;
 import org.bolabaden.outrider.docker.ComposeProject;
 import org.bolabaden.outrider.docker.Container;
 import org.bolabaden.outrider.docker.Container.Port;
 import org.bolabaden.outrider.docker.Variables;
 import org.bolabaden.outrider.importing.Finding.ByPort;
 import org.bolabaden.outrider.importing.Finding.LeftOut;
-import org.bolabaden.outrider.traefik.LoginMiddlewares;
+import org.bolabaden.outrider.traefik.model.KeyTree;
+import org.bolabaden.outrider.traefik.model.LabelAdapter;
 
 /**
  * Finds what a services.yaml would say of a container: a host name by Traefik's labels, or else its published ports. What the other
@@ -102,14 +102,13 @@ public record ContainerReader(String node) {
                 throw new StaysOutException(ComposeProject.missing(missing.get()));
             }
             ServiceDraft draft = new ServiceDraft(from, "", reach(rule));
-            TraefikTable labels = TraefikTable.ofLabels(container.labels()).at("http");
-            for (String middleware :
-                    new MiddlewareKeys(labels.at("middlewares"), "docker", draft).say(middlewares(container, router))) {
+            KeyTree labels = LabelAdapter.tree(container.labels()).at("http");
+            MiddlewareKeys keys = new MiddlewareKeys(
+                    LabelAdapter.read(container.labels()).http().middlewares(), LabelAdapter.PROVIDER, draft);
+            for (String middleware : keys.say(middlewares(container, router))) {
                 if (middleware.matches("[A-Za-z0-9._-]+@file")) {
                     draft.list("middlewares", List.of(middleware));
-                } else if (type(container, middleware)
-                        .filter(type -> !LoginMiddlewares.guards(type))
-                        .isPresent()) {
+                } else if (!keys.named(middleware).guards()) {
                     draft.lacks(middleware + "; define it in a file of Traefik's, and name it under middlewares");
                 } else {
                     throw new StaysOutException("other nodes would get round its middleware " + middleware
@@ -128,9 +127,9 @@ public record ContainerReader(String node) {
         }
     }
 
-    private static void balancer(TraefikTable labels, String router, ServiceDraft draft) {
-        TraefikTable services = labels.at("services");
-        TraefikTable balancer = services.at(
+    private static void balancer(KeyTree labels, String router, ServiceDraft draft) {
+        KeyTree services = labels.at("services");
+        KeyTree balancer = services.at(
                 services.keys().size() == 1
                         ? services.keys().getFirst()
                         : labels.at("routers", router, "service").text(),

@@ -2,26 +2,29 @@ package org.bolabaden.outrider.importing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.registry.yaml.DurationText;
+import org.bolabaden.outrider.traefik.model.ChainResolver;
+import org.bolabaden.outrider.traefik.model.Element;
+import org.bolabaden.outrider.traefik.model.KeyTree;
+import org.bolabaden.outrider.traefik.model.Middleware;
+import org.bolabaden.outrider.traefik.model.Protocol;
 
 /**
  * Says Traefik's middlewares by keys of services.yaml: each whole, or not at all.
  *
- * @param defined the middlewares, by name
+ * @param defined the middlewares, by full name
  * @param provider whose they are
  * @param draft that gets the keys
  */
-record MiddlewareKeys(TraefikTable defined, String provider, ServiceDraft draft) {
-    private static final int MOST = 100;
+record MiddlewareKeys(Map<String, Middleware> defined, String provider, ServiceDraft draft) {
+
     private static final Map<String, String> FIXED_HEADERS = Map.of(
             "framedeny",
             "X-Frame-Options: DENY",
@@ -44,20 +47,17 @@ record MiddlewareKeys(TraefikTable defined, String provider, ServiceDraft draft)
     /** Says these, and returns those that have no words of ours. */
     List<String> say(List<String> names) {
         List<String> unsaid = new ArrayList<>();
-        Deque<String> left = new ArrayDeque<>(names);
-        for (int taken = 0; !left.isEmpty(); taken++) {
-            String name = left.removeFirst();
-            TraefikTable one = definition(name);
-            if (one.at("chain").exists() && taken < MOST) {
-                one.at("chain", "middlewares").texts().reversed().forEach(left::addFirst);
-            } else if (one.keys().size() != 1 || !say(name.replaceFirst("@.*", ""), type(name), one.at(type(name)))) {
-                unsaid.add(name);
+        List<String> qualified =
+                names.stream().map(name -> Element.qualified(name, provider)).toList();
+        for (Middleware one : ChainResolver.flatten(Protocol.HTTP, defined, qualified)) {
+            if (!say(one.name().replaceFirst("@.*", ""), one.type(), one.settings())) {
+                unsaid.add(one.name().replaceFirst("@" + provider + "$", ""));
             }
         }
         return unsaid;
     }
 
-    private boolean say(String name, String type, TraefikTable own) {
+    private boolean say(String name, String type, KeyTree own) {
         return switch (type) {
             // Both edges do that for each service.
             case "retry" -> true;
@@ -94,16 +94,12 @@ record MiddlewareKeys(TraefikTable defined, String provider, ServiceDraft draft)
         };
     }
 
-    /** In small letters; empty: it is defined elsewhere. */
-    String type(String name) {
-        return definition(name).keys().stream().findFirst().orElse("").toLowerCase(Locale.ROOT);
+    /** The middleware that a router of the provider means by that name; an unknown one if it is defined elsewhere. */
+    Middleware named(String name) {
+        return defined.getOrDefault(Element.qualified(name, provider), Middleware.unknown(Protocol.HTTP, name));
     }
 
-    private TraefikTable definition(String name) {
-        return defined.at(name.replaceFirst("@" + provider + "$", ""));
-    }
-
-    private boolean once(String key, TraefikTable own, String known, Runnable write) {
+    private boolean once(String key, KeyTree own, String known, Runnable write) {
         boolean fits = !draft.keys.has(key) && own.beyond(known).isEmpty();
         if (fits) {
             write.run();
@@ -111,7 +107,7 @@ record MiddlewareKeys(TraefikTable defined, String provider, ServiceDraft draft)
         return fits;
     }
 
-    private void login(String name, TraefikTable own) {
+    private void login(String name, KeyTree own) {
         if (own.at("users").exists()) {
             draft.login(name);
         } else {
@@ -119,7 +115,7 @@ record MiddlewareKeys(TraefikTable defined, String provider, ServiceDraft draft)
         }
     }
 
-    private void ask(TraefikTable own) {
+    private void ask(KeyTree own) {
         ObjectNode auth =
                 draft.mapping("forward_auth").put("url", own.at("address").text());
         own.at("authResponseHeaders")
@@ -128,7 +124,7 @@ record MiddlewareKeys(TraefikTable defined, String provider, ServiceDraft draft)
     }
 
     /** Ours lets all requests of a period come at once: so the period is as long as the burst needs. */
-    private void limit(TraefikTable own) {
+    private void limit(KeyTree own) {
         int average = own.at("average").node().asInt();
         long seconds = DurationText.parse(own.at("period").text())
                 .map(Duration::toSeconds)
@@ -145,7 +141,7 @@ record MiddlewareKeys(TraefikTable defined, String provider, ServiceDraft draft)
                 bytes < 1_000_000 ? Math.ceilDiv(bytes, 1_000) + "kB" : Math.ceilDiv(bytes, 1_000_000) + "MB");
     }
 
-    private boolean headers(TraefikTable own) {
+    private boolean headers(KeyTree own) {
         List<String> named = own
                 .beyond(
                         "customRequestHeaders customResponseHeaders stsSeconds stsIncludeSubdomains stsPreload forceSTSHeader sslRedirect")
@@ -158,7 +154,7 @@ record MiddlewareKeys(TraefikTable defined, String provider, ServiceDraft draft)
             return false;
         }
         for (String way : List.of("request", "response")) {
-            TraefikTable custom = own.at("custom" + way + "Headers");
+            KeyTree custom = own.at("custom" + way + "Headers");
             custom.keys()
                     .forEach(header -> draft.header(
                             way + "_headers", header, custom.at(header).text()));
@@ -182,12 +178,12 @@ record MiddlewareKeys(TraefikTable defined, String provider, ServiceDraft draft)
     }
 
     /** Recipes for WebSockets do, and services.yaml refuses that header. */
-    private static boolean setsConnection(TraefikTable own) {
+    private static boolean setsConnection(KeyTree own) {
         return own.at("customRequestHeaders", "Connection").exists()
                 || own.at("customResponseHeaders", "Connection").exists();
     }
 
-    private boolean redirect(TraefikTable own) {
+    private boolean redirect(KeyTree own) {
         Matcher moved = MOVED_HOST.matcher(own.at("regex").text().replace("\\.", ".") + " "
                 + own.at("replacement").text());
         boolean fits = moved.matches()

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,6 +19,8 @@ import org.bolabaden.outrider.registry.yaml.SourceFile;
 import org.bolabaden.outrider.registry.yaml.SourcePosition;
 import org.bolabaden.outrider.registry.yaml.Yaml;
 import org.bolabaden.outrider.registry.yaml.YamlReader;
+import org.bolabaden.outrider.traefik.model.FileAdapter;
+import org.bolabaden.outrider.traefik.model.KeyTree;
 
 /**
  * Tells the proxies' files from others by what is in them, and reads them.
@@ -61,8 +62,9 @@ public record ProxyFiles(List<Finding> found, List<SourceFile> others) {
         dynamic.values()
                 .forEach(tree -> tree.forEachEntry((section, kinds) -> kinds.forEachEntry((kind, named) ->
                         named.forEachEntry(all.withObjectProperty(section).withObjectProperty(kind)::set))));
-        dynamic.forEach((path, tree) -> read.found.addAll(new TraefikFiles(new TraefikTable(all))
-                .read(String.valueOf(path.getFileName()), new TraefikTable(tree))));
+        TraefikFiles traefik = new TraefikFiles(new KeyTree(all));
+        dynamic.forEach(
+                (path, tree) -> read.found.addAll(traefik.read(String.valueOf(path.getFileName()), new KeyTree(tree))));
         return read;
     }
 
@@ -87,7 +89,7 @@ public record ProxyFiles(List<Finding> found, List<SourceFile> others) {
             return new YamlReader(problems, key -> true).read(file).map(ProxyFiles::tree);
         }
         try {
-            return Optional.of(new TomlMapper().readTree(text));
+            return Optional.of(FileAdapter.toml(text).node());
         } catch (JsonProcessingException broken) {
             problems.add(
                     new SourcePosition(

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.discovery.RuleHosts;
 import org.bolabaden.outrider.docker.Container;
 import org.bolabaden.outrider.importing.Finding.LeftOut;
 import org.bolabaden.outrider.traefik.TraefikApi;
+import org.bolabaden.outrider.traefik.model.KeyTree;
 
 /**
  * What a running Traefik knows and no label says: the names that its {@code defaultRule} gives to containers, and the routers of its
@@ -67,7 +67,7 @@ public record RunningRouters(Map<String, String> rules, List<Finding> found) {
             if (!middlewares.isEmpty()) {
                 draft.list("middlewares", middlewares);
             }
-            TraefikFiles.https(new TraefikTable(router), draft);
+            TraefikFiles.https(new KeyTree(router), draft);
             for (String url : servers) {
                 if (isReached(url)) {
                     draft.backend(url.replaceFirst("^http://([^/]*:[0-9]+)/*$", "$1"));

@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.discovery.RuleHosts;
 import org.bolabaden.outrider.registry.Weight;
 
 /** A service while it is put together of what somebody's file says. */

@@ -16,7 +16,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.discovery.RuleHosts;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.registry.HostClaim;
 import org.bolabaden.outrider.registry.HostPattern;

@@ -7,22 +7,30 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.discovery.RuleHosts;
 import org.bolabaden.outrider.registry.yaml.DurationText;
+import org.bolabaden.outrider.traefik.model.FileAdapter;
+import org.bolabaden.outrider.traefik.model.KeyTree;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
  * Finds the services in Traefik's dynamic files. Pure.
  *
  * @param all what the files define together
+ * @param config the same, read
  */
-record TraefikFiles(TraefikTable all) {
+record TraefikFiles(KeyTree all, TraefikConfig config) {
+    TraefikFiles(KeyTree all) {
+        this(all, FileAdapter.of(all, FileAdapter.PROVIDER));
+    }
+
     private static final int MOST_PARTS = 100;
 
     /** Those of the routers in one of them; with TLS first, since that is where the login is. */
-    List<Finding> read(String file, TraefikTable own) {
+    List<Finding> read(String file, KeyTree own) {
         List<Finding> found = new ArrayList<>();
         for (String section : List.of("http", "tcp")) {
-            TraefikTable routers = own.at(section, "routers");
+            KeyTree routers = own.at(section, "routers");
             routers.keys().stream()
                     .sorted(Comparator.comparing(
                             name -> !routers.at(name, "tls").exists()))
@@ -34,7 +42,7 @@ record TraefikFiles(TraefikTable all) {
         return found;
     }
 
-    private Finding router(String from, String section, String name, TraefikTable router) {
+    private Finding router(String from, String section, String name, KeyTree router) {
         boolean tcp = section.equals("tcp");
         String rule = router.at("rule").text();
         List<String> middlewares = router.at("middlewares").texts();
@@ -51,10 +59,11 @@ record TraefikFiles(TraefikTable all) {
                                     : other.getMessage()),
                     middlewares.isEmpty() || tcp ? Set.of() : guardedHosts(rule));
         }
-        MiddlewareKeys words = new MiddlewareKeys(all.at(section, "middlewares"), "file", draft);
+        MiddlewareKeys words = new MiddlewareKeys(
+                config.of(tcp ? Protocol.TCP : Protocol.HTTP).middlewares(), FileAdapter.PROVIDER, draft);
         if (isForPlainHttp(router)
                 && middlewares.size() == 1
-                && words.type(middlewares.getFirst()).equals("redirectscheme")) {
+                && words.named(middlewares.getFirst()).type().equals("redirectscheme")) {
             return new Finding.LeftOut(from, "it sends plain HTTP to HTTPS, which is done for each service");
         }
         for (String unsaid : words.say(middlewares)) {
@@ -82,14 +91,14 @@ record TraefikFiles(TraefikTable all) {
     }
 
     /** Such a router may have tls all the same, to order a certificate. */
-    private static boolean isForPlainHttp(TraefikTable router) {
+    private static boolean isForPlainHttp(KeyTree router) {
         return !router.at("tls").exists()
                 || String.join(",", router.at("entryPoints").texts()).matches("(?i)http|web");
     }
 
     /** Of a router in a file or in labels. */
-    static void https(TraefikTable router, ServiceDraft draft) {
-        TraefikTable tls = router.at("tls");
+    static void https(KeyTree router, ServiceDraft draft) {
+        KeyTree tls = router.at("tls");
         if (tls.at("certResolver").exists() && !tls.at("certResolver").text().isEmpty()) {
             draft.mapping("https").put("resolver", tls.at("certResolver").text());
         }
@@ -111,7 +120,7 @@ record TraefikFiles(TraefikTable all) {
         }
     }
 
-    private static void entrance(TraefikTable router, ServiceDraft draft) {
+    private static void entrance(KeyTree router, ServiceDraft draft) {
         draft.notes.add("set port to that of the entry point "
                 + String.join(", ", router.at("entryPoints").texts()) + ", which Traefik has to give up");
         if (router.at("tls").exists() && !router.at("tls", "passthrough").exists()) {
@@ -127,24 +136,24 @@ record TraefikFiles(TraefikTable all) {
         if (seen.size() > MOST_PARTS || !seen.add(name)) {
             return;
         }
-        TraefikTable service = all.at(section, "services", name.replaceFirst("@file$", ""));
+        KeyTree service = all.at(section, "services", name.replaceFirst("@file$", ""));
         balancer(service.at("loadBalancer"), draft);
         for (String kind : service.beyond("loadBalancer")) {
             draft.lacks(kind + "; its servers are one pool, and those on a node serve it first");
             Stream.concat(
                             service.at(kind, "services").items().stream().map(part -> part.at("name")),
                             Stream.of(service.at(kind, "service"), service.at(kind, "fallback")))
-                    .filter(TraefikTable::exists)
+                    .filter(KeyTree::exists)
                     .forEach(part -> service(section, part.text(), draft, seen));
         }
     }
 
-    private void balancer(TraefikTable balancer, ServiceDraft draft) {
-        List<TraefikTable> servers = balancer.at("servers").items();
+    private void balancer(KeyTree balancer, ServiceDraft draft) {
+        List<KeyTree> servers = balancer.at("servers").items();
         boolean weighted =
                 servers.stream().anyMatch(server -> server.at("weight").exists());
         boolean ownHost = balancer.at("passHostHeader").text().equalsIgnoreCase("false");
-        for (TraefikTable server : servers) {
+        for (KeyTree server : servers) {
             String place = draft.isTcp()
                     ? server.at("address").text()
                     : place(server.at("url").text(), ownHost, draft);
@@ -162,7 +171,7 @@ record TraefikFiles(TraefikTable all) {
                     "send_proxy",
                     "v" + balancer.at("proxyProtocol", "version").node().asInt(2));
         }
-        TraefikTable check = balancer.at("healthCheck");
+        KeyTree check = balancer.at("healthCheck");
         Stream.of("path", "method", "interval", "timeout", "port")
                 .filter(key -> check.at(key).exists())
                 .forEach(key -> draft.mapping("check").put(key, check.at(key).text()));
@@ -188,7 +197,7 @@ record TraefikFiles(TraefikTable all) {
     }
 
     private void transport(String name, ServiceDraft draft) {
-        TraefikTable transport =
+        KeyTree transport =
                 all.at(draft.isTcp() ? "tcp" : "http", "serversTransports", name.replaceFirst("@file$", ""));
         if (!transport.exists()) {
             draft.lacks("the serversTransport " + name);
@@ -203,7 +212,7 @@ record TraefikFiles(TraefikTable all) {
         if (transport.at("serverName").exists()) {
             draft.mapping("tls").put("server_name", transport.at("serverName").text());
         }
-        TraefikTable timeouts = transport.at("forwardingTimeouts");
+        KeyTree timeouts = transport.at("forwardingTimeouts");
         DurationText.parse(timeouts.at("responseHeaderTimeout").text())
                 .filter(Duration::isPositive)
                 .ifPresent(time -> draft.keys.put("timeout", DurationText.of(time)));

@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.bolabaden.outrider.health.Rule;
+import org.bolabaden.outrider.health.DecidingRule;
 import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.health.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -164,7 +164,7 @@ final class PoolPlan {
         int answer = circumstances.held(backend).map(BackendSnapshot::answer).orElse(0);
         boolean passedBefore = circumstances
                 .verdict(backend)
-                .filter(verdict -> verdict.rule() == Rule.FALL)
+                .filter(verdict -> verdict.rule() == DecidingRule.FALL)
                 .isPresent();
         return absences.isAway(backend)
                 || status(backend) == Status.HELD
@@ -175,7 +175,7 @@ final class PoolPlan {
     private Set<Caveat> answering(Backend backend) {
         if (circumstances
                 .verdict(backend)
-                .filter(verdict -> verdict.rule() == Rule.NEVER_PASSED)
+                .filter(verdict -> verdict.rule() == DecidingRule.NEVER_PASSED)
                 .isPresent()) {
             return Set.of(Caveat.NEVER_PASSED);
         }

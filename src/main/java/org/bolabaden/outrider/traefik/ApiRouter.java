@@ -55,10 +55,6 @@ public final class ApiRouter {
         key = HexFormat.of().formatHex(random);
     }
 
-    static boolean isFile(Path file) {
-        return file.endsWith(FILE);
-    }
-
     /**
      * Where the API answers once Traefik has read the file, which is written where it is missing.
      *

@@ -30,10 +30,6 @@ public final class ChallengeRouters {
 
     private ChallengeRouters() {}
 
-    static boolean isFile(Path file) {
-        return file.endsWith(FILE);
-    }
-
     /**
      * Has them in Traefik's directory.
      *

@@ -6,57 +6,82 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.TraefikVersion;
+import org.bolabaden.outrider.traefik.model.ChainResolver;
+import org.bolabaden.outrider.traefik.model.Middleware;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
- * What Traefik has beside our own files.
+ * What the planner knows of Traefik's configuration, apart from Outrider's own files.
  *
- * @param version its release; empty: not known
- * @param oldRules whether rules are in the syntax of Traefik 2 unless they say otherwise; empty: not known
- * @param routers those of others
- * @param middlewares all that were seen, by name with provider
- * @param all whether that is everything: Traefik itself told it
+ * @param version its release; empty if not known
+ * @param oldRules true if rules are in the syntax of Traefik 2 unless they say otherwise; empty if not known
+ * @param routers the user's
+ * @param middlewares by full name
+ * @param all true if Traefik's API told it, so that nothing is missing
  */
 record ExistingTraefik(
         Optional<TraefikVersion> version,
         Optional<Boolean> oldRules,
         List<ForeignRouter> routers,
-        Map<String, LoginMiddlewares.Kind> middlewares,
+        Map<String, Middleware> middlewares,
         boolean all) {
     static final ExistingTraefik UNKNOWN =
             new ExistingTraefik(Optional.empty(), Optional.empty(), List.of(), Map.of(), false);
-
-    /** What stands for middlewares that a file may give a router. */
-    static final String UNSEEN = "?";
 
     ExistingTraefik {
         routers = List.copyOf(routers);
         middlewares = Map.copyOf(middlewares);
     }
 
-    /** Without routers of which it is not known what they pass. */
+    static ExistingTraefik ofFiles(TraefikConfig files) {
+        return new ExistingTraefik(
+                Optional.empty(),
+                Optional.empty(),
+                ForeignRouters.of(files),
+                files.http().middlewares(),
+                false);
+    }
+
+    static ExistingTraefik ofApi(Optional<TraefikVersion> version, TraefikConfig api) {
+        return new ExistingTraefik(
+                version, api.oldRules(), ForeignRouters.of(api), api.http().middlewares(), true);
+    }
+
+    /** Drops the routers that were guessed from unreadable files. */
     ExistingTraefik certain() {
         return new ExistingTraefik(
                 version,
                 oldRules,
-                routers.stream()
-                        .filter(router -> !router.middlewares().contains(UNSEEN))
-                        .toList(),
+                routers.stream().filter(router -> !router.isGuessed()).toList(),
                 middlewares,
                 all);
     }
 
-    /** With what the other one has besides; of one name that one's counts. */
+    /** Both together. Of two elements with one name the other's counts. */
     ExistingTraefik with(ExistingTraefik other) {
         Map<String, ForeignRouter> both = new LinkedHashMap<>();
         routers.forEach(router -> both.put(router.name(), router));
         other.routers.forEach(router -> both.put(router.name(), router));
-        Map<String, LoginMiddlewares.Kind> kinds = new HashMap<>(middlewares);
-        kinds.putAll(other.middlewares);
+        Map<String, Middleware> defined = new HashMap<>(middlewares);
+        defined.putAll(other.middlewares);
         return new ExistingTraefik(
                 version.or(other::version),
                 oldRules.or(other::oldRules),
                 List.copyOf(both.values()),
-                kinds,
+                defined,
                 all || other.all);
+    }
+
+    /** Returns true if one of these middlewares, or a part of one, may keep a client out. */
+    boolean guards(List<String> names) {
+        return ChainResolver.flatten(Protocol.HTTP, middlewares, names).stream().anyMatch(Middleware::guards);
+    }
+
+    /** Returns true if one of these middlewares is a redirect. */
+    boolean redirects(List<String> names) {
+        return names.stream()
+                .map(middlewares::get)
+                .anyMatch(middleware -> middleware != null && middleware.redirects());
     }
 }

@@ -1,43 +1,37 @@
 package org.bolabaden.outrider.traefik;
 
 import java.util.List;
+import org.bolabaden.outrider.traefik.model.FileAdapter;
+import org.bolabaden.outrider.traefik.model.Reach;
+import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
- * A router that is not ours.
+ * A router of the user's, as the planner sees it and remembers it.
  *
  * @param name with its provider, {@code app@docker}
  * @param text its rule as written
- * @param rule the same, read
- * @param middlewares with their providers
- * @param ownTls whether it has TLS options: beside a router without them Traefik gives both the usual ones
- * @param priority the higher one of two routers takes a request
- * @param present false: it was there, and is not now
+ * @param rule the same, parsed or guessed
+ * @param middlewares full names of those that its requests may pass, except the entry point's
+ * @param ownTls true if it has TLS options, which Traefik drops when a second router for the host has others
+ * @param priority the router with the higher one takes a request
+ * @param present false if the router is remembered but gone
  */
 record ForeignRouter(
-        String name,
-        String text,
-        RouteRule rule,
-        List<String> middlewares,
-        boolean ownTls,
-        int priority,
-        boolean present) {
-    // Nobody's: whoever takes this one takes every host.
-    private static final String NOBODY = "no-such-host.invalid";
-
+        String name, String text, Rule rule, List<String> middlewares, boolean ownTls, int priority, boolean present) {
     ForeignRouter {
         middlewares = List.copyOf(middlewares);
     }
 
     /**
-     * One that is there.
+     * A router that is present.
      *
-     * @param priority 0: the length of its rule, as Traefik has it
+     * @param priority 0 stands for the length of the rule, as in Traefik
      */
     static ForeignRouter of(String name, String text, List<String> middlewares, boolean ownTls, int priority) {
         return new ForeignRouter(
                 name,
                 text,
-                RouteRuleReader.read(text),
+                Rule.readOrGuess(text),
                 middlewares,
                 ownTls,
                 priority == 0 ? text.length() : priority,
@@ -45,15 +39,20 @@ record ForeignRouter(
     }
 
     boolean takesEveryHost() {
-        return rule.reach(NOBODY) != RouteRule.Reach.NOTHING;
+        return rule.reachOfAnyHost() != Reach.NOTHING;
     }
 
-    /** Whether it is what visitors meet where nobody else is. */
+    /** Returns true if it takes all requests for all hosts. */
     boolean isCatchAll() {
-        return rule.reach(NOBODY) == RouteRule.Reach.ALL;
+        return rule.reachOfAnyHost() == Reach.ALL;
     }
 
-    /** The same after it went. */
+    /** Returns true if it stands for a part of a file that could not be read. */
+    boolean isGuessed() {
+        return middlewares.contains(FileAdapter.UNSEEN);
+    }
+
+    /** The same router after it has gone. */
     ForeignRouter away() {
         return new ForeignRouter(name, text, rule, middlewares, ownTls, priority, false);
     }

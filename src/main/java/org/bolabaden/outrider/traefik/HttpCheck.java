@@ -9,6 +9,8 @@ import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.traefik.Value.Entry;
 import org.bolabaden.outrider.traefik.Value.Scalar;
 import org.bolabaden.outrider.traefik.Value.Table;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.Rule;
 
 /** What the http section means: rules, references, URLs. What is wrong here takes a router out, or serves nobody. */
 final class HttpCheck {
@@ -76,11 +78,8 @@ final class HttpCheck {
                 .equals("v2")) {
             return;
         }
-        try {
-            RuleParser.check(rule.text(), RuleParser.HTTP);
-        } catch (RuleGrammar.RuleException wrong) {
-            findings.add(rule.line(), what + ": rule " + rule.expression() + ": " + wrong.getMessage());
-        }
+        Rule.fault(rule.text(), Protocol.HTTP)
+                .ifPresent(fault -> findings.add(rule.line(), what + ": rule " + rule.expression() + ": " + fault));
     }
 
     private void service(String name, int line, Table service) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.traefik.Value.Scalar;
 import org.bolabaden.outrider.traefik.Value.Table;
+import org.bolabaden.outrider.traefik.model.GoRegex;
 
 /** What an HTTP middleware means. */
 record MiddlewareCheck(References references, FileFindings findings) {

@@ -29,7 +29,7 @@ record ProvidedFile(Path path, Table root) {
         return ValueReader.read(text, findings).map(root -> new ProvidedFile(path, root));
     }
 
-    /** Whether Traefik makes something else of a text before it reads it. */
+    /** Returns true if Traefik runs the text through Go's templates before it reads it. */
     static boolean isTemplated(String text) {
         return text.contains(TEMPLATED);
     }

@@ -21,7 +21,11 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.render.TraefikRouters;
 import org.bolabaden.outrider.render.TraefikRouters.OfService;
 import org.bolabaden.outrider.render.TraefikRules;
-import org.bolabaden.outrider.traefik.RouteRule.Reach;
+import org.bolabaden.outrider.traefik.model.Element;
+import org.bolabaden.outrider.traefik.model.FileAdapter;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.Reach;
+import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
  * Decides which routers of ours may stand beside those that others gave Traefik, so that no login is gone round. Pure.
@@ -41,7 +45,7 @@ final class RouterPlanner {
 
     private final NodeSettings.Traefik settings;
     private final ExistingTraefik around;
-    private final LoginMiddlewares guards;
+
     private final TraefikRules rules;
     private final Map<String, List<ForeignRouter>> byHost = new HashMap<>();
     private final List<ForeignRouter> wide = new ArrayList<>();
@@ -53,7 +57,7 @@ final class RouterPlanner {
         this.rules = rules;
         this.settings = settings;
         this.around = around;
-        this.guards = new LoginMiddlewares(around.middlewares());
+
         Set<String> present = around.routers().stream().map(ForeignRouter::name).collect(Collectors.toSet());
         Stream.concat(
                         around.routers().stream(),
@@ -113,11 +117,11 @@ final class RouterPlanner {
     }
 
     private void index(ForeignRouter router) {
-        if (router.rule().reachesOthers()) {
+        if (router.rule().takesUnnamedHosts()) {
             wide.add(router);
         } else {
             router.rule()
-                    .named()
+                    .hosts()
                     .forEach(host -> byHost.computeIfAbsent(host, none -> new ArrayList<>())
                             .add(router));
         }
@@ -131,7 +135,7 @@ final class RouterPlanner {
     }
 
     private boolean isGuard(ForeignRouter router) {
-        return router.ownTls() || guards.among(router.middlewares());
+        return router.ownTls() || around.guards(router.middlewares());
     }
 
     private boolean isGuarded(String host) {
@@ -149,7 +153,7 @@ final class RouterPlanner {
                         service.middlewares().stream().flatMap(List::stream))
                 .distinct()
                 .toList();
-        boolean login = guards.among(qualified(middlewares))
+        boolean login = around.guards(qualified(middlewares))
                 || service.site().access().users().isPresent()
                 || service.site().access().forward().isPresent();
         boolean decided = login || service.middlewares().filter(List::isEmpty).isPresent();
@@ -167,7 +171,7 @@ final class RouterPlanner {
                 .anyMatch(entry -> entry.getValue() == Reach.ALL
                         && entry.getKey().present()
                         && !isGuard(entry.getKey())
-                        && !guards.redirect(entry.getKey().middlewares()));
+                        && !around.redirects(entry.getKey().middlewares()));
         Optional<ForeignRouter> guard = taking.entrySet().stream()
                 .filter(entry -> guardsAll(entry.getKey(), entry.getValue(), open))
                 .map(Map.Entry::getKey)
@@ -186,17 +190,12 @@ final class RouterPlanner {
     private boolean guardsAll(ForeignRouter router, Reach reach, boolean open) {
         boolean guard = isGuard(router);
         return (guard && reach == Reach.ALL)
-                || (reach == Reach.SOME && !open && !guards.redirect(router.middlewares()))
+                || (reach == Reach.SOME && !open && !around.redirects(router.middlewares()))
                 || (guard && !isExcludable(router));
     }
 
     private static boolean isExcludable(ForeignRouter router) {
-        try {
-            RuleParser.check(router.text(), RuleParser.HTTP);
-            return true;
-        } catch (RuleGrammar.RuleException ofAnotherSyntax) {
-            return false;
-        }
+        return Rule.fault(router.text(), Protocol.HTTP).isEmpty();
     }
 
     private OfService beside(
@@ -282,13 +281,18 @@ final class RouterPlanner {
     }
 
     private static String remedy(ForeignRouter router) {
+        if (router.isGuessed()) {
+            return "Outrider cannot read that file, which may ask for a login; set traefik.api in watcher.yaml, or give the service in services.yaml middlewares: [] if everybody may see it";
+        }
         List<String> named = router.middlewares();
         return "to have Outrider serve it too, give the service in services.yaml middlewares: "
                 + (named.isEmpty() ? "[] if everybody may see it" : named + ", or [] if everybody may see it");
     }
 
     private void remember(ForeignRouter router) {
-        remembered.put(router.name(), router);
+        if (!router.isGuessed()) {
+            remembered.put(router.name(), router);
+        }
     }
 
     private void missing(Service service, List<String> middlewares) {
@@ -304,7 +308,7 @@ final class RouterPlanner {
 
     private static List<String> qualified(List<String> middlewares) {
         return middlewares.stream()
-                .map(name -> LoginMiddlewares.qualified(name, "file"))
+                .map(name -> Element.qualified(name, FileAdapter.PROVIDER))
                 .toList();
     }
 

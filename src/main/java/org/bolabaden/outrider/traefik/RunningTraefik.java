@@ -60,6 +60,7 @@ public final class RunningTraefik implements TraefikBeside, Stage {
     // Of the thread that looks.
     private ExistingTraefik told = ExistingTraefik.UNKNOWN;
     private final TraefikLists lists = new TraefikLists();
+    private final ProviderFiles provided = new ProviderFiles();
     private int failures;
     private int unanswered;
     // Of whoever renders, one at a time.
@@ -132,7 +133,7 @@ public final class RunningTraefik implements TraefikBeside, Stage {
     void look() {
         NodeSettings now = settings.get();
         if (now.templates().stream().anyMatch(template -> Proxy.of(template) == Proxy.TRAEFIK)) {
-            ExistingTraefik files = ProviderFiles.read(now.templates());
+            ExistingTraefik files = ExistingTraefik.ofFiles(provided.read(now.templates()));
             TraefikApi.address(now.traefik())
                     .ifPresentOrElse(
                             api -> ask(api, now.traefik().api().isPresent()), () -> told = ExistingTraefik.UNKNOWN);

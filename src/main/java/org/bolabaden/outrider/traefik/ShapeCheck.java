@@ -10,6 +10,8 @@ import org.bolabaden.outrider.traefik.Value.Items;
 import org.bolabaden.outrider.traefik.Value.Nothing;
 import org.bolabaden.outrider.traefik.Value.Scalar;
 import org.bolabaden.outrider.traefik.Value.Table;
+import org.bolabaden.outrider.traefik.model.DynamicShapes;
+import org.bolabaden.outrider.traefik.model.Shape;
 
 /**
  * Compares a value with its shape. What it tells makes Traefik drop the whole provider, or is read as something other

@@ -3,6 +3,8 @@ package org.bolabaden.outrider.traefik;
 import java.util.List;
 import org.bolabaden.outrider.traefik.Value.Scalar;
 import org.bolabaden.outrider.traefik.Value.Table;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.Rule;
 
 /** What the tcp and udp sections mean. */
 record StreamCheck(References references, FileFindings findings) {
@@ -30,11 +32,8 @@ record StreamCheck(References references, FileFindings findings) {
         if (router.scalar("ruleSyntax").map(Scalar::text).orElse("v3").equals("v2")) {
             return;
         }
-        try {
-            RuleParser.check(rule.text(), RuleParser.TCP);
-        } catch (RuleGrammar.RuleException wrong) {
-            findings.add(rule.line(), what + ": rule " + rule.expression() + ": " + wrong.getMessage());
-        }
+        Rule.fault(rule.text(), Protocol.TCP)
+                .ifPresent(fault -> findings.add(rule.line(), what + ": rule " + rule.expression() + ": " + fault));
     }
 
     private void service(String noun, String name, int line, Table router) {

@@ -13,18 +13,16 @@ import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.tls.AnyCertificate;
+import org.bolabaden.outrider.traefik.model.KeyTree;
+import org.bolabaden.outrider.traefik.model.Router;
 
 /**
  * Asks a running Traefik what it has.
@@ -85,68 +83,13 @@ public record TraefikApi(URI base, Optional<Key> key) {
         if (!version.has("Version")) {
             throw new IOException(base + "/api/version answers, and is not Traefik's");
         }
-        TraefikLists.Lists lists = reader.read(this, overview(), templates);
-        Map<String, Set<String>> entryPoints = new HashMap<>();
-        for (JsonNode entryPoint : lists.entryPoints()) {
-            entryPoints.put(
-                    entryPoint.path("name").asText(),
-                    Set.copyOf(texts(entryPoint.path("http").path("middlewares"))));
-        }
-        Map<String, LoginMiddlewares.Kind> middlewares = new HashMap<>();
-        for (JsonNode middleware : lists.middlewares()) {
-            String provider = middleware.path("provider").asText();
-            middlewares.put(
-                    middleware.path("name").asText(),
-                    new LoginMiddlewares.Kind(
-                            middleware.path("type").asText(),
-                            texts(middleware.path("chain").path("middlewares")).stream()
-                                    .map(name -> LoginMiddlewares.qualified(name, provider))
-                                    .toList()));
-        }
-        List<ForeignRouter> routers = new ArrayList<>();
-        for (JsonNode router : lists.routers()) {
-            if (!router.path("provider").asText().equals(INTERNAL)) {
-                routers.add(router(router, entryPoints));
-            }
-        }
-        return new ExistingTraefik(
-                TraefikVersion.parse(version.path("Version").asText()), lists.oldRules(), routers, middlewares, true);
+        return ExistingTraefik.ofApi(
+                TraefikVersion.parse(version.path("Version").asText()), reader.read(this, overview(), templates));
     }
 
-    /** By what every router of {@code builtin:traefik-http} has, also those of earlier releases. */
+    /** Returns true if Outrider wrote this router of the API's list. */
     public static boolean isOurs(JsonNode router) {
-        if (!router.path("provider").asText().equals(FILE)) {
-            return false;
-        }
-        List<String> middlewares = texts(router.path("middlewares"));
-        if (router.path("name").asText().startsWith(":")) {
-            return true;
-        }
-        boolean retries = middlewares.stream().anyMatch(name -> name.startsWith(":retry") || name.startsWith(":once"));
-        boolean sendsOn = middlewares.stream().anyMatch(name -> name.startsWith(":hop"));
-        return retries
-                || sendsOn
-                || (router.path("name").asText().indexOf(':') >= 0
-                        && router.path("service").asText().equals("noop@internal"));
-    }
-
-    private static ForeignRouter router(JsonNode router, Map<String, Set<String>> entryPoints) {
-        String provider = router.path("provider").asText();
-        List<String> middlewares = new ArrayList<>(texts(router.path("middlewares")));
-        // Those of its entry points hold for our routers as well.
-        Set<String> common = new HashSet<>(middlewares);
-        texts(router.path("entryPoints"))
-                .forEach(entryPoint -> common.retainAll(entryPoints.getOrDefault(entryPoint, Set.of())));
-        middlewares.removeAll(common);
-        String options = router.path("tls").path("options").asText("");
-        return ForeignRouter.of(
-                router.path("name").asText(),
-                router.path("rule").asText(),
-                middlewares.stream()
-                        .map(name -> LoginMiddlewares.qualified(name, provider))
-                        .toList(),
-                !options.isEmpty() && !options.equals("default"),
-                router.path("priority").asInt());
+        return Router.isOwn(router.path("name").asText(), new KeyTree(router));
     }
 
     /**
@@ -235,12 +178,6 @@ public record TraefikApi(URI base, Optional<Key> key) {
         } catch (JsonProcessingException other) {
             throw new IOException(base + "/api/" + path + " answers no JSON, so that it is not Traefik's API", other);
         }
-    }
-
-    private static List<String> texts(JsonNode list) {
-        List<String> texts = new ArrayList<>();
-        list.forEach(one -> texts.add(one.asText()));
-        return texts;
     }
 
     /** Whether nobody was there, as against an answer that is of no use. */

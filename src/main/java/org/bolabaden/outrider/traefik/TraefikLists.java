@@ -17,6 +17,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
  * Reads what a Traefik has again and again, at a cost that grows with this node's containers and not with the fleet's. Not for several
@@ -41,6 +43,8 @@ public final class TraefikLists {
     private Set<String> searches = Set.of();
 
     private Optional<Whole> whole = Optional.empty();
+    private Optional<Adapted> adapted = Optional.empty();
+    private final ProviderFiles provided = new ProviderFiles();
     private Map<Path, Long> files = Map.of();
     private long filesChanged = System.nanoTime() - TAKES_A_FILE.toNanos();
 
@@ -50,25 +54,54 @@ public final class TraefikLists {
      * @param routers without ours
      * @param oldRules whether rules are read as Traefik 2 did; empty: no router tells
      */
-    public record Lists(
+    private record Lists(
             List<JsonNode> entryPoints,
             List<JsonNode> routers,
             List<JsonNode> services,
             List<JsonNode> middlewares,
             Optional<Boolean> oldRules) {}
 
+    private record Adapted(Lists http, ApiAdapter.Lists tcp, TraefikConfig config) {}
+
     private record Parsed(List<MetricsPage.Answer> pages, List<JsonNode> entries) {}
 
     private record Whole(URI from, long at, Lists lists) {}
 
     /**
-     * What it has now.
+     * What Traefik has now, without Outrider's own routers, and with the TLS options of the user's files.
      *
      * @param overview as it has just answered
      * @param templates which say where its files are
      * @throws IOException when a part cannot be had: half of it is nothing
      */
-    public Lists read(TraefikApi api, JsonNode overview, List<NodeSettings.Template> templates) throws IOException {
+    public TraefikConfig read(TraefikApi api, JsonNode overview, List<NodeSettings.Template> templates)
+            throws IOException {
+        Lists http = http(api, overview, templates);
+        ApiAdapter.Lists tcp = overview.at("/tcp/routers/total").asInt() == 0
+                ? ApiAdapter.Lists.EMPTY
+                : new ApiAdapter.Lists(
+                        withoutOurs(list(api, "tcp/routers", "")),
+                        list(api, "tcp/services", ""),
+                        list(api, "tcp/middlewares", ""));
+        Adapted now = adapted.filter(
+                        last -> last.http().equals(http) && last.tcp().equals(tcp))
+                .orElseGet(() -> new Adapted(
+                        http,
+                        tcp,
+                        ApiAdapter.read(
+                                http.entryPoints(),
+                                new ApiAdapter.Lists(http.routers(), http.services(), http.middlewares()),
+                                tcp,
+                                http.oldRules())));
+        adapted = Optional.of(now);
+        return now.config().withTlsOptionsOf(provided.read(templates));
+    }
+
+    private static List<JsonNode> withoutOurs(List<JsonNode> routers) {
+        return routers.stream().filter(router -> !TraefikApi.isOurs(router)).toList();
+    }
+
+    private Lists http(TraefikApi api, JsonNode overview, List<NodeSettings.Template> templates) throws IOException {
         Optional<Whole> before = whole;
         searches = Set.of();
         // A Traefik that fails or has little may be starting, with other settings.
@@ -129,7 +162,7 @@ public final class TraefikLists {
     private Lists all(TraefikApi api, List<JsonNode> routers, List<JsonNode> services) throws IOException {
         return new Lists(
                 list(api, "entrypoints", ""),
-                routers.stream().filter(router -> !TraefikApi.isOurs(router)).toList(),
+                withoutOurs(routers),
                 services,
                 list(api, "http/middlewares", ""),
                 oldRules(routers));

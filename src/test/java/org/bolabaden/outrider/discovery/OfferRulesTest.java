@@ -6,7 +6,6 @@ import static org.bolabaden.outrider.discovery.Offers.NOW;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -15,61 +14,52 @@ import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.bolabaden.outrider.discovery.OfferRules.Judged;
-import org.bolabaden.outrider.discovery.TraefikContents.EntryPoint;
-import org.bolabaden.outrider.discovery.TraefikContents.Middleware;
-import org.bolabaden.outrider.discovery.TraefikContents.Router;
-import org.bolabaden.outrider.discovery.TraefikContents.Target;
 import org.bolabaden.outrider.registry.DiscoveryRules;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.traefik.model.Configs;
+import org.bolabaden.outrider.traefik.model.Rule;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which routers of a node all nodes serve, and why the others stay at home. */
 class OfferRulesTest {
-    private static final Map<String, EntryPoint> ENTRY_POINTS = Map.of(
-            "web", new EntryPoint(80, false, false),
-            "websecure", new EntryPoint(443, true, false),
-            "intern", new EntryPoint(8443, true, false));
-    private static final Map<String, Middleware> MIDDLEWARES = Map.of(
-            "login@docker", new Middleware("basicauth", List.of(), Optional.empty()),
-            "office@docker", list(0, List.of(), "192.0.2.0/24"),
-            "nodes@docker", list(0, List.of(), "10.8.0.0/24"),
-            "counting@docker", list(1, List.of(), "192.0.2.0/24"),
-            "behind@docker", list(0, List.of("203.0.113.0/24"), "192.0.2.0/24"),
-            "past@docker", list(0, List.of("203.0.113.0/24", "10.8.0.0/24"), "192.0.2.0/24"));
+    private static final String ENTRY_POINTS = """
+            - {name: web, address: ":80"}
+            - {name: websecure, address: ":443", http: {tls: {}}}
+            - {name: intern, address: ":8443", http: {tls: {}}}
+            """;
+    private static final String SERVICES = "[{name: app@docker, loadBalancer: {servers: [{url: 'http://app:8080'}]}}]";
+    private static final String MIDDLEWARES = """
+            - {name: login@docker, basicAuth: {}}
+            - {name: office@docker, ipAllowList: {sourceRange: [192.0.2.0/24]}}
+            - {name: nodes@docker, ipAllowList: {sourceRange: [10.8.0.0/24]}}
+            - {name: counting@docker, ipAllowList: {sourceRange: [192.0.2.0/24], ipStrategy: {depth: 1}}}
+            - {name: behind@docker, ipAllowList: {sourceRange: [192.0.2.0/24], ipStrategy: {excludedIPs: [203.0.113.0/24]}}}
+            - {name: past@docker, ipAllowList: {sourceRange: [192.0.2.0/24], ipStrategy: {excludedIPs: [203.0.113.0/24, 10.8.0.0/24]}}}
+            """;
     private static final OfferRules RULES = new OfferRules(
             new NodeName("node1"),
             new DiscoveryRules(List.of("!own.example.org"), DiscoveryRules.ALL.schedule()),
             new NodeAddresses(Optional.of(List.of(InetAddress.ofLiteral("10.8.0.2")))));
 
-    private static Middleware list(int depth, List<String> excluded, String... ranges) {
-        return new Middleware("ipallowlist", List.of(), Optional.of(new AddressList(List.of(ranges), depth, excluded)));
+    /** The keys of a router as the API lists it, without its name. */
+    private static String router(String rule, String entryPoint, String... middlewares) {
+        return "rule: '%s', entryPoints: [%s], service: app, middlewares: %s%s"
+                .formatted(rule, entryPoint, List.of(middlewares), entryPoint.equals("web") ? "" : ", tls: {}");
     }
 
-    private static Router router(String rule, String entryPoint, String... middlewares) {
-        return new Router(
-                "app@docker",
-                rule,
-                false,
-                rule.length(),
-                List.of(entryPoint),
-                entryPoint.equals("web") ? Optional.empty() : Optional.of(""),
-                "app@docker",
-                List.of(middlewares),
-                true);
-    }
-
-    private static Judged judge(Router... routers) {
-        TraefikContents contents = new TraefikContents(
-                ENTRY_POINTS,
-                List.of(routers),
-                Map.of("app@docker", new Target(Optional.empty(), 8080, false, false)),
-                MIDDLEWARES);
+    private static Judged judge(String... routers) {
+        String listed = IntStream.range(0, routers.length)
+                .mapToObj(index ->
+                        "- {name: app%s@docker, %s}%n".formatted(index == 0 ? "" : "x" + index, routers[index]))
+                .collect(Collectors.joining());
+        TraefikConfig traefik = Configs.api(ENTRY_POINTS, listed, SERVICES, MIDDLEWARES);
         return RULES.judge(
-                contents,
-                NodeEdge.find(URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, ENTRY_POINTS),
+                traefik,
+                NodeEdge.find(URI.create("https://10.8.0.1"), NodeSettings.Traefik.DEFAULT, traefik.entryPoints()),
                 NOW);
     }
 
@@ -155,7 +145,7 @@ class OfferRulesTest {
                 "HostRegexp(`^a`) && PathRegexp(`^/(x|y)`)                          ; nodes@docker"
             })
     void aHostStaysAtHomeBesideARouterThatTakesNodesForVisitorsThatItLetsIn(String rule, String passes) {
-        Router guard = passes == null ? router(rule, "websecure") : router(rule, "websecure", passes);
+        String guard = passes == null ? router(rule, "websecure") : router(rule, "websecure", passes);
         Judged judged = judge(guard, router("Host(`a.example.org`)", "websecure"));
 
         assertThat(judged.offered()).isEmpty();
@@ -230,16 +220,8 @@ class OfferRulesTest {
 
     @Test
     void aHostWithTlsOptionsOfItsOwnIsClosedForAllItsRouters() {
-        Router strict = new Router(
-                "strict@docker",
-                "Host(`a.example.org`) && Path(`/x`)",
-                false,
-                30,
-                List.of("websecure"),
-                Optional.of("mtls@file"),
-                "app@docker",
-                List.of(),
-                true);
+        String strict = router("Host(`a.example.org`) && Path(`/x`)", "websecure")
+                .replace("tls: {}", "tls: {options: mtls@file}");
 
         Judged judged = judge(strict, router("Host(`a.example.org`)", "websecure"));
 
@@ -268,10 +250,10 @@ class OfferRulesTest {
 
         assertThat(judged.offered().size() + judged.home().size()).isPositive();
         judged.offered().forEach(route -> {
-            RuleReach reach = new RuleReach(RuleReader.read(route.rule()));
+            Rule reach = Rule.asWritten(route.rule());
             assertThat(reach.hosts()).isEqualTo(Set.of(route.host()));
-            assertThat(reach.takesOthers()).isFalse();
-            assertThat(reach.path(route.host()).orElse("/")).isEqualTo(route.path());
+            assertThat(reach.takesUnnamedHosts()).isFalse();
+            assertThat(reach.examplePath(route.host()).orElse("/")).isEqualTo(route.path());
         });
     }
 

@@ -67,7 +67,7 @@ class HealthTrackerTest {
         assertThat(verdict.status()).isEqualTo(Status.DOWN);
         assertThat(verdict.reason()).isEqualTo("3 checks in a row failed, the last: refused");
         assertThat(verdict.since()).isEqualTo(NOW);
-        assertThat(verdict.rule()).isEqualTo(Rule.FALL);
+        assertThat(verdict.rule()).isEqualTo(DecidingRule.FALL);
         assertThat(verdict.evidence())
                 .isEqualTo(new Evidence(
                         3, Optional.of(new FailureReason(FailureReason.Kind.REFUSED)), 0, Optional.empty()));

@@ -153,7 +153,7 @@ class IsolationGuardTest {
                                 + " cut off; all verdicts on backends elsewhere stay as they are");
         assertThat(network.board.verdicts().values()).allSatisfy(verdict -> {
             assertThat(verdict.up()).isTrue();
-            assertThat(verdict.rule()).isEqualTo(Rule.ISOLATION);
+            assertThat(verdict.rule()).isEqualTo(DecidingRule.ISOLATION);
             assertThat(verdict.evidence().checks()).isEqualTo(3);
             assertThat(verdict.reason()).contains("connect_timeout").contains("held as it was");
         });

@@ -97,7 +97,7 @@ class NeverPassedTest {
         fails(ONE, Kind.STATUS, 20);
 
         assertThat(verdict(ONE).status()).isEqualTo(Status.UP);
-        assertThat(verdict(ONE).rule()).isEqualTo(Rule.NEVER_PASSED);
+        assertThat(verdict(ONE).rule()).isEqualTo(DecidingRule.NEVER_PASSED);
         assertThat(verdict(ONE).adopted()).isTrue();
         assertThat(verdict(ONE).reason())
                 .startsWith("it was serving and stays, though our check has never passed: GET /: status:404.")

@@ -68,8 +68,8 @@ class VerdictRulesTest {
 
         assertThat(up.reason()).isEqualTo("its first check passed");
         assertThat(down.reason()).isEqualTo("its first check failed: refused");
-        assertThat(up.rule()).isEqualTo(Rule.FIRST_CHECK);
-        assertThat(down.rule()).isEqualTo(Rule.FIRST_CHECK);
+        assertThat(up.rule()).isEqualTo(DecidingRule.FIRST_CHECK);
+        assertThat(down.rule()).isEqualTo(DecidingRule.FIRST_CHECK);
         assertThat(up.since()).isEqualTo(at(1));
         assertThat(down.since()).isEqualTo(at(1));
     }
@@ -94,7 +94,7 @@ class VerdictRulesTest {
         Verdict verdict = passed(health, 2, PLAIN).verdict();
 
         assertThat(verdict.reason()).isEqualTo("2 checks in a row passed");
-        assertThat(verdict.rule()).isEqualTo(Rule.RISE);
+        assertThat(verdict.rule()).isEqualTo(DecidingRule.RISE);
         assertThat(verdict.since()).isEqualTo(at(2));
         assertThat(verdict.evidence().lastFailure()).contains(new FailureReason(Kind.REFUSED));
     }
@@ -106,7 +106,7 @@ class VerdictRulesTest {
         Verdict verdict = passed(health, 2, PLAIN).verdict();
 
         assertThat(verdict.reason()).isEqualTo("it was serving when Outrider started, and a check has passed since");
-        assertThat(verdict.rule()).isEqualTo(Rule.FIRST_CHECK);
+        assertThat(verdict.rule()).isEqualTo(DecidingRule.FIRST_CHECK);
         assertThat(verdict.since()).isEqualTo(START);
     }
 
@@ -115,7 +115,7 @@ class VerdictRulesTest {
         Verdict verdict = fallenTwice().verdict();
 
         assertThat(verdict.status()).isEqualTo(Status.DOWN);
-        assertThat(verdict.rule()).isEqualTo(Rule.FALL);
+        assertThat(verdict.rule()).isEqualTo(DecidingRule.FALL);
         assertThat(verdict.evidence().penalty()).isEqualTo(3_000);
         assertThat(verdict.reason())
                 .isEqualTo("1 checks in a row failed, the last: refused; it comes and goes (flap penalty 3000 of 4000),"
@@ -127,7 +127,7 @@ class VerdictRulesTest {
         Verdict verdict = passed(fallenTwice(), 0, DAMPED).verdict();
 
         assertThat(verdict.status()).isEqualTo(Status.HELD);
-        assertThat(verdict.rule()).isEqualTo(Rule.FLAP);
+        assertThat(verdict.rule()).isEqualTo(DecidingRule.FLAP);
         assertThat(verdict.evidence().heldDownSince()).contains(START);
         assertThat(verdict.reason())
                 .isEqualTo("its checks pass, but it comes and goes (flap penalty 4000 of 4000): trusted again below"
@@ -142,7 +142,7 @@ class VerdictRulesTest {
         Verdict verdict = passed(held, 127.5, DAMPED).verdict();
 
         assertThat(verdict.status()).isEqualTo(Status.UP);
-        assertThat(verdict.rule()).isEqualTo(Rule.FLAP);
+        assertThat(verdict.rule()).isEqualTo(DecidingRule.FLAP);
         assertThat(verdict.reason()).isEqualTo("it no longer comes and goes: released, after 128 s");
     }
 
@@ -171,7 +171,7 @@ class VerdictRulesTest {
 
         assertThat(health.state()).isEqualTo(new State.Suspected());
         assertThat(health.verdict().since()).isEqualTo(at(0));
-        assertThat(health.verdict().rule()).isEqualTo(Rule.ISOLATION);
+        assertThat(health.verdict().rule()).isEqualTo(DecidingRule.ISOLATION);
         assertThat(health.verdict().reason())
                 .isEqualTo("2 checks in a row failed, the last: connect_timeout; but no other host was heard since, so"
                         + " that this node may be cut off: held as it was");

@@ -6,8 +6,8 @@ import static org.bolabaden.outrider.plan.Situation.judged;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.drain.DrainTarget;
+import org.bolabaden.outrider.health.DecidingRule;
 import org.bolabaden.outrider.health.Evidence;
-import org.bolabaden.outrider.health.Rule;
 import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.health.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
@@ -32,7 +32,7 @@ class CaveatsTest {
         "DOWN, NEVER_PASSED, 0, UNPROVEN",
         "ABSENT, TOLD, 0, ABSENT"
     })
-    void besideOneThatServes(Status status, Rule rule, int answer, String caveats) {
+    void besideOneThatServes(Status status, DecidingRule rule, int answer, String caveats) {
         ServerPlan server =
                 new Situation().with(ONE, judged(status, rule, answer)).up(TWO).server(ONE);
 
@@ -43,7 +43,7 @@ class CaveatsTest {
     @Test
     void oneWhoseCheckHasNeverPassedGoesOnWhileNobodyCanTakeItsPlace() {
         Situation alone = new Situation()
-                .with(ONE, judged(Status.DOWN, Rule.NEVER_PASSED, 0))
+                .with(ONE, judged(Status.DOWN, DecidingRule.NEVER_PASSED, 0))
                 .down(TWO);
 
         assertThat(alone.server(ONE).caveats()).containsExactly(Caveat.AS_IF_UP);
@@ -67,8 +67,8 @@ class CaveatsTest {
     void aNameThatLeadsToWhatIsForbiddenIsForNoProxy() {
         FailureReason loopback = new FailureReason(FailureReason.Kind.DNS, "loopback");
         Evidence evidence = new Evidence(1, Optional.of(loopback), 0, Optional.empty());
-        Verdict forbidden =
-                new Verdict(Status.DOWN, Situation.NOW, "a test says so", Optional.empty(), Rule.FALL, evidence);
+        Verdict forbidden = new Verdict(
+                Status.DOWN, Situation.NOW, "a test says so", Optional.empty(), DecidingRule.FALL, evidence);
 
         assertThat(new Situation()
                         .with(ONE, BackendSnapshot.of(forbidden))

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.drain.Drain;
 import org.bolabaden.outrider.drain.DrainTarget;
 import org.bolabaden.outrider.drain.Drains;
-import org.bolabaden.outrider.health.Rule;
+import org.bolabaden.outrider.health.DecidingRule;
 import org.bolabaden.outrider.health.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.registry.Backend;
@@ -34,7 +34,7 @@ class PassedOverTest {
         PlanInput input = new PlanInput(
                 TestBackends.registry(SHOP),
                 PoolRules.NONE,
-                Map.of(home.id(), here, other.id(), judged(Status.UP, Rule.FIRST_CHECK, 200)),
+                Map.of(home.id(), here, other.id(), judged(Status.UP, DecidingRule.FIRST_CHECK, 200)),
                 Map.of(),
                 drains,
                 PlanCarryOver.NONE,
@@ -51,16 +51,17 @@ class PassedOverTest {
 
     @Test
     void oneThatFailsNowOrThatItsTraefikCannotReachIs() {
-        assertThat(isPassedOver(judged(Status.DOWN, Rule.FALL, 0), Drains.NONE)).isTrue();
-        assertThat(isPassedOver(judged(Status.DOWN, Rule.FIRST_CHECK, 502), Drains.NONE))
+        assertThat(isPassedOver(judged(Status.DOWN, DecidingRule.FALL, 0), Drains.NONE))
                 .isTrue();
-        assertThat(isPassedOver(judged(Status.UP, Rule.FIRST_CHECK, 200), Drains.NONE))
+        assertThat(isPassedOver(judged(Status.DOWN, DecidingRule.FIRST_CHECK, 502), Drains.NONE))
+                .isTrue();
+        assertThat(isPassedOver(judged(Status.UP, DecidingRule.FIRST_CHECK, 200), Drains.NONE))
                 .isFalse();
     }
 
     @Test
     void oneThatThisNodeHasNeverHeardIsNotForItsOwnTraefikMayBeOutOfItsReach() {
-        assertThat(isPassedOver(judged(Status.DOWN, Rule.FIRST_CHECK, 0), Drains.NONE))
+        assertThat(isPassedOver(judged(Status.DOWN, DecidingRule.FIRST_CHECK, 0), Drains.NONE))
                 .isFalse();
     }
 
@@ -74,11 +75,11 @@ class PassedOverTest {
                 false,
                 new NodeName("node2")));
 
-        assertThat(isPassedOver(judged(Status.UP, Rule.FIRST_CHECK, 200), drains))
+        assertThat(isPassedOver(judged(Status.UP, DecidingRule.FIRST_CHECK, 200), drains))
                 .isTrue();
-        assertThat(isPassedOver(judged(Status.DOWN, Rule.FIRST_CHECK, 0), drains))
+        assertThat(isPassedOver(judged(Status.DOWN, DecidingRule.FIRST_CHECK, 0), drains))
                 .isTrue();
-        assertThat(isPassedOver(judged(Status.UNVERIFIED, Rule.TOLD, 0), drains))
+        assertThat(isPassedOver(judged(Status.UNVERIFIED, DecidingRule.TOLD, 0), drains))
                 .isTrue();
     }
 }

@@ -20,9 +20,9 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.bolabaden.outrider.health.DecidingRule;
 import org.bolabaden.outrider.health.Evidence;
 import org.bolabaden.outrider.health.Latency;
-import org.bolabaden.outrider.health.Rule;
 import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.health.Verdict.Status;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
@@ -123,7 +123,13 @@ class PlannerTest {
         Map<BackendId, Verdict> verdicts = verdicts(PEER, Status.UP);
         verdicts.put(
                 LOCAL.id(),
-                new Verdict(Status.UP, Instant.EPOCH, "it was serving", Optional.empty(), Rule.ADOPTED, Evidence.NONE));
+                new Verdict(
+                        Status.UP,
+                        Instant.EPOCH,
+                        "it was serving",
+                        Optional.empty(),
+                        DecidingRule.ADOPTED,
+                        Evidence.NONE));
 
         List<ServerPlan> servers = plan(List.of(LOCAL, PEER), verdicts);
 

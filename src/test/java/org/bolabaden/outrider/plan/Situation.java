@@ -11,9 +11,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.drain.Drain;
 import org.bolabaden.outrider.drain.DrainTarget;
 import org.bolabaden.outrider.drain.Drains;
+import org.bolabaden.outrider.health.DecidingRule;
 import org.bolabaden.outrider.health.Evidence;
 import org.bolabaden.outrider.health.Latency;
-import org.bolabaden.outrider.health.Rule;
 import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.health.Verdict.Status;
 import org.bolabaden.outrider.registry.Backend;
@@ -62,7 +62,7 @@ final class Situation {
         return new Verdict(status, NOW, "a test says so", Optional.of(InetAddress.ofLiteral("10.0.0.1")));
     }
 
-    static BackendSnapshot judged(Status status, Rule rule, int answer) {
+    static BackendSnapshot judged(Status status, DecidingRule rule, int answer) {
         return new BackendSnapshot(
                 new Verdict(status, NOW, "a test says so", Optional.empty(), rule, Evidence.NONE),
                 Latency.UNKNOWN,

@@ -41,7 +41,7 @@ class ApiRouterTest {
             assertThat(api).hasToString(edge.toString());
             Path file = rendered.resolveSibling("outrider-api.yaml");
             assertThat(mode(file)).isEqualTo("rw-r-----");
-            assertThat(ProviderFiles.read(templates).routers()).isEmpty();
+            assertThat(new ProviderFiles().read(templates).http().routers()).isEmpty();
         }
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
+import org.bolabaden.outrider.traefik.model.Reach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,8 +16,9 @@ class ProviderFilesTest {
     Path directory;
 
     private ExistingTraefik read() {
-        return ProviderFiles.read(
-                List.of(new Template("builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of())));
+        return ExistingTraefik.ofFiles(new ProviderFiles()
+                .read(List.of(
+                        new Template("builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of()))));
     }
 
     private void write(String name, String text) throws IOException {
@@ -54,10 +56,8 @@ class ProviderFilesTest {
                                 List.of("zip@file", "auth@docker"),
                                 true,
                                 0));
-        assertThat(new LoginMiddlewares(found.middlewares()).among(List.of("auth@file")))
-                .isTrue();
-        assertThat(new LoginMiddlewares(found.middlewares()).among(List.of("zip@file")))
-                .isFalse();
+        assertThat(found.guards(List.of("auth@file"))).isTrue();
+        assertThat(found.guards(List.of("zip@file"))).isFalse();
     }
 
     @Test
@@ -71,9 +71,8 @@ class ProviderFilesTest {
 
         ForeignRouter made = read().routers().getFirst();
 
-        assertThat(made.rule().reach("b.example.org")).isNotEqualTo(RouteRule.Reach.NOTHING);
-        assertThat(new LoginMiddlewares(read().middlewares()).among(made.middlewares()))
-                .isTrue();
+        assertThat(made.rule().reach("b.example.org")).isNotEqualTo(Reach.NOTHING);
+        assertThat(read().guards(made.middlewares())).isTrue();
         assertThat(read().certain().routers()).as("once Traefik itself tells").isEmpty();
     }
 }

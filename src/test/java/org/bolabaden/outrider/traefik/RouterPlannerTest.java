@@ -11,6 +11,8 @@ import org.bolabaden.outrider.render.TraefikRouters.OfService;
 import org.bolabaden.outrider.traefik.Renderings.ServiceBuilder;
 import org.bolabaden.outrider.traefik.RouterPlanner.Decision;
 import org.bolabaden.outrider.traefik.RouterPlanner.Note;
+import org.bolabaden.outrider.traefik.model.Configs;
+import org.bolabaden.outrider.traefik.model.Middleware;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,12 +20,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** No login that Traefik asks for already is gone round by a router of ours. */
 class RouterPlannerTest {
     private static final String HOST = "app.example.org";
-    private static final Map<String, LoginMiddlewares.Kind> KINDS = Map.of(
-            "auth@docker", new LoginMiddlewares.Kind("basicauth", List.of()),
-            "auth@file", new LoginMiddlewares.Kind("forwardAuth", List.of()),
-            "all@file", new LoginMiddlewares.Kind("chain", List.of("zip@file", "auth@file")),
-            "zip@file", new LoginMiddlewares.Kind("compress", List.of()),
-            "https@docker", new LoginMiddlewares.Kind("redirectscheme", List.of()));
+    private static final Map<String, Middleware> KINDS =
+            Configs.api("", "", "", """
+            - {name: auth@docker, basicAuth: {}}
+            - {name: auth@file, forwardAuth: {}}
+            - {name: all@file, chain: {middlewares: [zip@file, auth@file]}}
+            - {name: zip@file, compress: {}}
+            - {name: https@docker, redirectScheme: {}}
+            """).http().middlewares();
 
     private static ForeignRouter router(String rule, String... middlewares) {
         return ForeignRouter.of("theirs@docker", rule, List.of(middlewares), false, 0);

@@ -37,11 +37,11 @@ class TraefikListsTest {
             var templates = List.of(new NodeSettings.Template(
                     "builtin:traefik-http", traefik.provided().resolve("outrider.yaml"), List.of(), List.of()));
             TraefikLists lists = new TraefikLists();
-            Callable<List<String>> seen = () -> lists.read(api, api.overview(), templates).routers().stream()
-                    .map(router -> router.path("name").asText())
-                    .filter(name -> !name.endsWith("@internal"))
-                    .sorted()
-                    .toList();
+            Callable<List<String>> seen =
+                    () -> lists.read(api, api.overview(), templates).http().routers().keySet().stream()
+                            .filter(name -> !name.endsWith("@internal"))
+                            .sorted()
+                            .toList();
             assertThat(seen.call()).isEmpty();
 
             // Whoever read all of it would find this one, on the last page.

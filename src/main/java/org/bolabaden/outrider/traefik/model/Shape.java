@@ -1,10 +1,10 @@
-package org.bolabaden.outrider.traefik;
+package org.bolabaden.outrider.traefik.model;
 
 import java.util.Map;
 import org.bolabaden.outrider.registry.TraefikVersion;
 
 /** What a value of the dynamic configuration may be. */
-sealed interface Shape {
+public sealed interface Shape {
     /**
      * A mapping whose keys are known.
      *
@@ -13,7 +13,7 @@ sealed interface Shape {
      */
     record Mapping(Map<String, Shape> keys, boolean mayBeEmpty) implements Shape {
         /** The same, which may be empty. */
-        Mapping orEmpty() {
+        public Mapping orEmpty() {
             return new Mapping(keys, true);
         }
     }
@@ -44,7 +44,7 @@ sealed interface Shape {
             this.noun = noun;
         }
 
-        String noun() {
+        public String noun() {
             return noun;
         }
     }

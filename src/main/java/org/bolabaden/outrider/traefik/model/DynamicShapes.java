@@ -1,15 +1,13 @@
-package org.bolabaden.outrider.traefik;
+package org.bolabaden.outrider.traefik.model;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.bolabaden.outrider.registry.TraefikVersion;
 
 /**
@@ -18,29 +16,32 @@ import org.bolabaden.outrider.registry.TraefikVersion;
  * <p>Tests compare this description with Traefik's schema and with a real Traefik. A JSON Schema library would be
  * larger than the description.
  */
-final class DynamicShapes {
-    private static final String TABLE = "/traefik/keys.yaml";
+public final class DynamicShapes {
+
     private static final String SINCE = "since ";
     private static final String ANY_NAME = "NAME";
 
     /** The whole file. */
-    static final Shape.Mapping FILE = mapping(table(), false);
+    public static final Shape.Mapping FILE = mapping(table("/traefik/keys.yaml"), false);
+
+    /** An entry point, as the API shows it. */
+    static final Shape.Mapping ENTRY_POINT = mapping(table("/traefik/entry-point-keys.yaml"), false);
 
     private DynamicShapes() {}
 
-    private static Value.Table table() {
-        try (InputStream in = Objects.requireNonNull(DynamicShapes.class.getResourceAsStream(TABLE), TABLE)) {
+    private static KeyTree table(String resource) {
+        try (InputStream in = Objects.requireNonNull(DynamicShapes.class.getResourceAsStream(resource), resource)) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-            return ValueReader.read(text, new FileFindings(Path.of(TABLE))).orElseThrow();
+            return YamlTree.read(text);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
     }
 
-    private static Shape.Mapping mapping(Value.Table table, boolean mayBeEmpty) {
+    private static Shape.Mapping mapping(KeyTree table, boolean mayBeEmpty) {
         Map<String, Shape> keys = new LinkedHashMap<>();
-        table.entries().forEach((written, entry) -> {
-            Shape shape = shape(entry.value(), written.endsWith("?"));
+        table.keys().forEach(written -> {
+            Shape shape = shape(table.at(written), written.endsWith("?"));
             if (written.startsWith(SINCE) && shape instanceof Shape.Mapping newer) {
                 TraefikVersion release = first(written.substring(SINCE.length()));
                 newer.keys().forEach((key, known) -> keys.put(key, new Shape.Since(release, known)));
@@ -59,17 +60,17 @@ final class DynamicShapes {
         return TraefikVersion.parse(whole ? release : release + ".0").orElseThrow();
     }
 
-    private static Shape shape(Value value, boolean mayBeEmpty) {
-        return switch (value) {
-            case Value.Table table ->
-                Optional.ofNullable(table.entries().get(ANY_NAME))
-                        .<Shape>map(each -> new Shape.Named(shape(each.value(), false)))
-                        .orElseGet(() -> mapping(table, mayBeEmpty));
-            case Value.Items list ->
-                new Shape.Many(mapping((Value.Table) list.values().getFirst(), false));
-            case Value.Scalar word when word.text().equals("any") -> new Shape.Any();
-            case Value.Scalar word -> Shape.Plain.valueOf(word.text().toUpperCase(Locale.ROOT));
-            case Value.Nothing nothing -> throw new IllegalStateException(TABLE + " has a key without a form");
-        };
+    private static Shape shape(KeyTree form, boolean mayBeEmpty) {
+        if (form.node().isObject()) {
+            return form.node().has(ANY_NAME)
+                    ? new Shape.Named(shape(form.at(ANY_NAME), false))
+                    : mapping(form, mayBeEmpty);
+        }
+        if (form.node().isArray()) {
+            return new Shape.Many(mapping(form.items().getFirst(), false));
+        }
+        return form.text().equals("any")
+                ? new Shape.Any()
+                : Shape.Plain.valueOf(form.text().toUpperCase(Locale.ROOT));
     }
 }

@@ -1,12 +1,11 @@
-package org.bolabaden.outrider.traefik;
+package org.bolabaden.outrider.traefik.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.bolabaden.outrider.traefik.RouteRule.Reach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RouteRuleTest {
+class RuleTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             Host(`app.example.org`)                                        ; ALL
@@ -34,6 +33,6 @@ class RouteRuleTest {
             Host(`other.example.org`) && (                                 ; NOTHING
             """)
     void tellsWhatARuleTakesOfAHost(String rule, Reach expected) {
-        assertThat(RouteRuleReader.read(rule).reach("app.example.org")).isEqualTo(expected);
+        assertThat(Rule.readOrGuess(rule).reach("app.example.org")).isEqualTo(expected);
     }
 }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.health;
 import org.bolabaden.outrider.observe.Worded;
 
 /** The rules that make verdicts. The word is the contract's: API, {@code explain}. */
-public enum Rule implements Worded {
+public enum DecidingRule implements Worded {
     /** Nothing gets traffic before its first check, and that one decides at once. */
     FIRST_CHECK,
     /** So many checks in a row failed. */

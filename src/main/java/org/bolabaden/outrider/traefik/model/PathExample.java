@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.discovery;
+package org.bolabaden.outrider.traefik.model;
 
 /**
  * Makes a path that a regular expression takes, of its first alternatives and as few repetitions as it allows: of {@code

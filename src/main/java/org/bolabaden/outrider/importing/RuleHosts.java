@@ -1,9 +1,11 @@
-package org.bolabaden.outrider.discovery;
+package org.bolabaden.outrider.importing;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.bolabaden.outrider.registry.HostPattern;
+import org.bolabaden.outrider.traefik.model.Rule;
+import org.bolabaden.outrider.traefik.model.RuleException;
 
 /**
  * The hosts and paths that a router's rule is for, for who writes them down.
@@ -20,8 +22,8 @@ public record RuleHosts(List<String> hosts, List<String> paths) {
     /** Those that a rule names, whatever else it asks for; none of one that cannot be read. */
     public static Set<String> named(String text) {
         try {
-            return new RuleReach(RuleReader.read(text)).hosts();
-        } catch (IllegalArgumentException unreadable) {
+            return Rule.read(text, Rule.Syntax.EITHER).hosts();
+        } catch (RuleException unreadable) {
             return Set.of();
         }
     }
@@ -32,7 +34,7 @@ public record RuleHosts(List<String> hosts, List<String> paths) {
      * @throws IllegalArgumentException when it asks for more than hosts and paths; the message says why
      */
     public static RuleHosts of(String text) {
-        List<Place> places = places(RuleReader.read(text)).stream().distinct().toList();
+        List<Place> places = places(Rule.asWritten(text)).stream().distinct().toList();
         List<String> hosts = places.stream().map(Place::host).distinct().toList();
         List<String> paths = places.stream().map(Place::path).distinct().toList();
         if (places.size() != hosts.size() * paths.size()) {
@@ -41,20 +43,19 @@ public record RuleHosts(List<String> hosts, List<String> paths) {
         return new RuleHosts(hosts, paths.contains("") ? List.of() : paths);
     }
 
-    private static List<Place> places(RouterRule rule) {
+    private static List<Place> places(Rule rule) {
         return switch (rule) {
-            case RouterRule.Any any ->
+            case Rule.Any any ->
                 any.parts().stream().flatMap(part -> places(part).stream()).toList();
-            case RouterRule.All all ->
+            case Rule.All all ->
                 all.parts().stream()
                         .map(RuleHosts::places)
                         .reduce(RuleHosts::both)
                         .orElseThrow();
-            case RouterRule.Not not ->
+            case Rule.Not not ->
                 throw new IllegalArgumentException("it leaves requests out, expected a service of their own for those");
-            case RouterRule.Matcher one
-            when one.arguments().isEmpty() -> throw new IllegalArgumentException("it names nothing");
-            case RouterRule.Matcher one ->
+
+            case Rule.Matcher one ->
                 one.arguments().stream()
                         .map(argument -> place(one.name(), argument))
                         .toList();

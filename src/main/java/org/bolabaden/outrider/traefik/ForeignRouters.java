@@ -1,0 +1,86 @@
+package org.bolabaden.outrider.traefik;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.traefik.model.ChainResolver;
+import org.bolabaden.outrider.traefik.model.Passage;
+import org.bolabaden.outrider.traefik.model.Passage.Source;
+import org.bolabaden.outrider.traefik.model.Passage.Step;
+import org.bolabaden.outrider.traefik.model.Router;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
+
+/**
+ * Flattens the user's routers for the planner. A router gets the middlewares of its services too. A child router becomes a router of its
+ * own, with its parents' rules and middlewares.
+ */
+final class ForeignRouters {
+    private ForeignRouters() {}
+
+    static List<ForeignRouter> of(TraefikConfig config) {
+        ChainResolver resolver = new ChainResolver(config);
+        Map<String, ForeignRouter> routers = new LinkedHashMap<>();
+        config.http().routers().values().stream()
+                .filter(router -> !router.provider().equals(TraefikApi.INTERNAL)
+                        && router.parentRefs().isEmpty())
+                .flatMap(root -> (root.entryPoints().isEmpty() ? List.of("") : root.entryPoints())
+                        .stream().flatMap(entryPoint -> resolver.passages(root, entryPoint).stream()))
+                .flatMap(passage ->
+                        IntStream.rangeClosed(1, passage.routers().size()).mapToObj(depth -> upTo(depth, passage)))
+                .forEach(router -> routers.merge(router.name(), router, ForeignRouters::both));
+        // A child whose parent is at a provider that is not seen may still name the hosts that it protects.
+        config.http().routers().values().stream()
+                .filter(child -> !config.http().routers().keySet().containsAll(child.parentRefs()))
+                .flatMap(child -> resolver.passages(child, "").stream())
+                .map(passage -> upTo(passage.routers().size(), passage))
+                .filter(router -> !router.takesEveryHost())
+                .forEach(router -> routers.merge(router.name(), router, ForeignRouters::both));
+        return List.copyOf(routers.values());
+    }
+
+    /** The first routers of a passage as one. The entry point's middlewares are left out: Outrider's routers pass them too. */
+    private static ForeignRouter upTo(int depth, Passage passage) {
+        List<Router> routers = passage.routers().subList(0, depth);
+        List<String> names = routers.stream().map(Router::name).toList();
+        boolean whole = depth == passage.routers().size();
+        List<String> middlewares = passage.steps().stream()
+                .filter(step -> step.source() == Source.ROUTER
+                        ? names.contains(step.owner())
+                        : step.source() == Source.SERVICE && whole)
+                .map(Step::listedAs)
+                .distinct()
+                .toList();
+        Router root = routers.getFirst();
+        return ForeignRouter.of(
+                String.join(" > ", names),
+                rule(routers, passage),
+                middlewares,
+                root.hasOwnTlsOptions(),
+                root.priority());
+    }
+
+    /** Behind a parent that rewrites paths, a child's rule says nothing about the path that the client sent, and is left out. */
+    private static String rule(List<Router> routers, Passage passage) {
+        List<String> rules = new ArrayList<>();
+        for (Router router : routers) {
+            rules.add(router.ruleText());
+            if (passage.steps().stream()
+                    .anyMatch(step -> step.owner().equals(router.name())
+                            && step.middleware().rewritesPath())) {
+                break;
+            }
+        }
+        return rules.size() == 1 ? rules.getFirst() : rules.stream().collect(Collectors.joining(") && (", "(", ")"));
+    }
+
+    private static ForeignRouter both(ForeignRouter one, ForeignRouter other) {
+        List<String> middlewares = Stream.concat(one.middlewares().stream(), other.middlewares().stream())
+                .distinct()
+                .toList();
+        return new ForeignRouter(one.name(), one.text(), one.rule(), middlewares, one.ownTls(), one.priority(), true);
+    }
+}

@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.traefik.model;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** An address at which Traefik listens, and the defaults that it gives to the routers there. */
+public record EntryPoint(String name, KeyTree definition) implements Element {
+    /**
+     * The peers whose word about the client's address Traefik believes.
+     *
+     * @param trustedIps addresses and ranges
+     * @param insecure true if it believes every peer
+     */
+    public record Trust(List<String> trustedIps, boolean insecure) {
+        private static Trust of(KeyTree settings) {
+            return new Trust(
+                    settings.at("trustedIPs").texts(), settings.at("insecure").exists());
+        }
+    }
+
+    /** The address that it binds, without brackets; empty for all addresses. */
+    public String host() {
+        String address = definition.at("address").text();
+        return address.substring(0, Math.max(0, address.lastIndexOf(':'))).replaceAll("[\\[\\]]", "");
+    }
+
+    /** The port; 0 if the address has none. */
+    public int port() {
+        return portOf(definition.at("address").text());
+    }
+
+    static int portOf(String address) {
+        String port = address.substring(address.lastIndexOf(':') + 1).replaceFirst("/.*", "");
+        return port.matches("[0-9]{1,5}") ? Integer.parseInt(port) : 0;
+    }
+
+    public boolean udp() {
+        return definition.at("address").text().toLowerCase(Locale.ROOT).endsWith("/udp");
+    }
+
+    /** Returns true if routers that name no entry point listen here, and not at those without this mark. */
+    public boolean asDefault() {
+        return definition.at("asDefault").exists();
+    }
+
+    /** The middlewares that every request passes first, as written. */
+    public List<String> middlewares() {
+        return definition.at("http", "middlewares").texts();
+    }
+
+    /** Returns true if routers without TLS settings get this entry point's. */
+    public boolean tls() {
+        return definition.at("http", "tls").exists();
+    }
+
+    /** The name of the TLS options that such routers get, as written, or {@code default}; empty without default TLS. */
+    public Optional<String> tlsOptions() {
+        String options = definition.at("http", "tls", "options").text();
+        return tls() ? Optional.of(options.isEmpty() ? TlsOptions.DEFAULT : options) : Optional.empty();
+    }
+
+    /** The entry point or port to which all requests are redirected; empty if they are not. */
+    public Optional<String> redirect() {
+        KeyTree target = definition.at("http", "redirections", "entryPoint");
+        return target.exists() ? Optional.of(target.at("to").text()) : Optional.empty();
+    }
+
+    /** Whose {@code X-Forwarded-*} headers are kept. */
+    public Trust forwardedHeaders() {
+        return Trust.of(definition.at("forwardedHeaders"));
+    }
+
+    /** Returns true if Traefik does not append the peer's address to {@code X-Forwarded-For}. */
+    public boolean notAppendXForwardedFor() {
+        return definition.at("forwardedHeaders", "notAppendXForwardedFor").exists();
+    }
+
+    /** Whose PROXY header is believed. */
+    public Trust proxyProtocol() {
+        return Trust.of(definition.at("proxyProtocol"));
+    }
+
+    /** Which encoded characters a path may have, by keys such as {@code allowEncodedSlash}. Missing if the release's defaults hold. */
+    public KeyTree encodedCharacters() {
+        return definition.at("http", "encodedCharacters");
+    }
+
+    /** The time in which a client has to send its request; empty if there is no limit of a second or more. */
+    public Optional<Duration> readTimeout() {
+        return Optional.of(definition
+                        .at("transport", "respondingTimeouts", "readTimeout")
+                        .text())
+                .filter(time -> time.matches("([0-9]{1,7}h)?([0-9]{1,2}m)?[0-9]{1,2}(\\.[0-9]{1,9})?s"))
+                .map(time -> Duration.parse("PT" + time))
+                .filter(Duration::isPositive);
+    }
+
+    @Override
+    public List<String> unknownKeys() {
+        return UnknownKeys.of(definition, DynamicShapes.ENTRY_POINT);
+    }
+}
