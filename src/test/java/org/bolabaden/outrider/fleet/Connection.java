@@ -46,6 +46,12 @@ final class Connection implements AutoCloseable {
         return new Answer(Integer.parseInt(answer.firstLine().split(" ", 3)[1]), answer.headers(), answer.body());
     }
 
+    /** After an upgrade: sends the bytes, and reads as many. */
+    byte[] exchange(byte[] bytes) throws IOException {
+        socket.getOutputStream().write(bytes);
+        return in.readNBytes(bytes.length);
+    }
+
     private static Socket secured(Socket plain, Visit visit) throws IOException {
         SSLSocket socket = (SSLSocket) TLS.createSocket(plain, visit.host(), visit.port(), true);
         SSLParameters parameters = socket.getSSLParameters();

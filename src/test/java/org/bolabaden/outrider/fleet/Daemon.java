@@ -6,12 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** One program of a node: started in the node's directory, and stopped by its process id. All its runs write to one log. */
 public abstract class Daemon {
     private final FleetNode node;
     private final Path log;
     private volatile Process process;
+    private List<String> wrapper = List.of();
 
     Daemon(FleetNode node, String name) {
         this.node = node;
@@ -25,13 +27,24 @@ public abstract class Daemon {
         return node;
     }
 
+    /** From the next start on, that command runs first. It takes the program as its last arguments, and becomes it. */
+    public final void through(String... command) {
+        wrapper = List.of(command);
+    }
+
+    /** From the next start on, the program has mounts of its own, as in a container; {@code mount} gets those arguments. */
+    public final void mounting(String arguments) {
+        through("unshare", "--mount", "sh", "-c", "mount " + arguments + " && exec \"$@\"", "sh");
+    }
+
     /** Starts the program, and does not wait for it. */
     public final void start() {
         if (isRunning()) {
             throw new IllegalStateException("runs already: " + log);
         }
         try {
-            process = node.process(prepare())
+            process = node.process(
+                            Stream.concat(wrapper.stream(), prepare().stream()).toList())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();

@@ -28,7 +28,7 @@ public final class Fleet implements AutoCloseable {
     static final String PUBLIC = "198.51.100.";
 
     private static final List<String> NAMES = List.of("alder", "birch", "cedar");
-    private static final String VISITORS = "visitors";
+    static final String VISITORS = "visitors";
 
     private final Path directory;
     private final Namespaces network;

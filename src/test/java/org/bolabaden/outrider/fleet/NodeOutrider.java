@@ -37,6 +37,16 @@ public final class NodeOutrider extends Daemon {
     /** Sets a top-level key of watcher.yaml to one line of YAML, and writes the file. */
     public NodeOutrider set(String key, String yaml) {
         watcher.put(key, yaml);
+        return writeWatcher();
+    }
+
+    /** Removes a top-level key of watcher.yaml, and writes the file. */
+    public NodeOutrider unset(String key) {
+        watcher.remove(key);
+        return writeWatcher();
+    }
+
+    private NodeOutrider writeWatcher() {
         String text = watcher.entrySet().stream()
                 .map(entry -> entry.getKey() + ": " + entry.getValue() + "\n")
                 .collect(Collectors.joining());

@@ -1,0 +1,48 @@
+package org.bolabaden.outrider.fleet;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Containers with the simplest labels: a site called {@code shop} is the container, router and service of shop.example.org. */
+final class Sites {
+    private static final AtomicInteger MARKERS = new AtomicInteger();
+
+    private Sites() {}
+
+    static String url(String site) {
+        return "https://" + site + ".example.org/";
+    }
+
+    /** Starts the site on the node, with TLS at all entry points. */
+    static void publish(FleetNode node, String site) {
+        publish(node, site, "tls: {}");
+    }
+
+    /** The same with those keys in its router, beside the rule and the service. */
+    static void publish(FleetNode node, String site, String routerKeys) {
+        publish(node, site, routerKeys, node.service(site));
+    }
+
+    /** The same with a service of the test's own, as one line of YAML. */
+    static void publish(FleetNode node, String site, String routerKeys, String service) {
+        node.label(site, """
+                http:
+                  routers: {%1$s: {rule: 'Host(`%1$s.example.org`)', service: %1$s, %2$s}}
+                  services: {%1$s: %3$s}
+                """.formatted(site, routerKeys, service));
+    }
+
+    /** A service that leads to that port of the node. */
+    static String serviceAt(int port) {
+        return "{loadBalancer: {servers: [{url: 'http://127.0.0.1:%d'}]}}".formatted(port);
+    }
+
+    /**
+     * Waits until the node has acted on all labels that the owner has now, so that a test can assert what is not served. It
+     * publishes one more site and waits for that.
+     */
+    static void awaitHeard(Fleet fleet, FleetNode owner, FleetNode node) {
+        String marker = "marker" + MARKERS.incrementAndGet();
+        publish(owner, marker);
+        fleet.visitor(Source.STRANGER).awaitStatus(200, node, url(marker));
+    }
+}
