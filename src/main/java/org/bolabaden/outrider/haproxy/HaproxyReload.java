@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
+import org.bolabaden.outrider.notify.send.Outcome;
 import org.bolabaden.outrider.process.Commands;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 import org.bolabaden.outrider.render.Reload;
@@ -41,6 +42,7 @@ public final class HaproxyReload implements Reload {
     private final Duration limit;
     private final Ticker ticks;
     private List<String> ineffective = List.of();
+    private Optional<Template> writtenWhileAway = Optional.empty();
     private String lastText = "";
     private SortedSet<String> lastDefined = Collections.emptySortedSet();
 
@@ -97,6 +99,7 @@ public final class HaproxyReload implements Reload {
     private Outcome attempt(Template template) throws ReloadFailedException {
         long from = ticks.nanos();
         ReloadVerifier newWorker = new ReloadVerifier(runtime, master, commands::stopped, ticks);
+        writtenWhileAway = Optional.of(template).filter(any -> newWorker.nobodyBefore());
         if (newWorker.nobodyBefore()) {
             return new Outcome.Idle("HAProxy does not run; it reads the file when it starts");
         }
@@ -162,9 +165,27 @@ public final class HaproxyReload implements Reload {
             return List.of();
         }
         SortedSet<String> defined = defined(text);
+        List<String> missing = lasting(defined);
+        return !missing.isEmpty() && catchUp() ? lasting(defined) : missing;
+    }
+
+    /**
+     * Reloads once a HAProxy that was starting while the file was replaced: it had read the old file, and did not answer yet.
+     *
+     * @return whether it was reloaded
+     */
+    private synchronized boolean catchUp() {
+        return writtenWhileAway
+                .map(this::reload)
+                .filter(Outcome.Live.class::isInstance)
+                .isPresent();
+    }
+
+    /** What is still missing after several looks. */
+    private List<String> lasting(SortedSet<String> defined) {
         List<String> missing = List.of();
         for (int look = 0; look < LOOKS; look++) {
-            missing = missing(defined, runtime.get());
+            missing = missing(defined, runtime.orElseThrow());
             if (missing.isEmpty()) {
                 return missing;
             }

@@ -71,6 +71,8 @@ final class HaproxyFeedback implements Stage {
      * @return the last plan that is outdated by that; 0: none
      */
     long onFirstSeen(ActualState found) {
+        // It may have started with a file that was being replaced.
+        stages.get().outputs().look();
         if (!adopt(found)) {
             return 0;
         }
