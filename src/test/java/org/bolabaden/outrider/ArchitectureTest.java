@@ -52,7 +52,7 @@ class ArchitectureTest {
         map.put("health", imports("probe registry observe"));
         map.put("sentinel", imports("files redis secret tls names registry observe"));
         map.put("drain", imports("files registry observe"));
-        map.put("discovery", imports("files http traefik registry observe"));
+        map.put("discovery", imports("files http names traefik registry observe"));
         map.put("docker", imports("files http traefik process registry observe"));
         map.put(
                 "peers",

@@ -26,6 +26,8 @@ public final class DiscoveredJson {
      * @param applications this node's own, of those that all nodes serve
      * @param written the http services of services.yaml, beside what labels say of them
      * @param advice what will go wrong beside other nodes as this node's Traefik is set, and what to set
+     * @param hops this node's way to each entry point of the other nodes
+     * @param unserved the routes of other nodes that this node refuses
      */
     public record Discovered(
             boolean on,
@@ -34,7 +36,26 @@ public final class DiscoveredJson {
             List<Home> atHome,
             List<Application> applications,
             List<Written> written,
-            List<String> advice) {}
+            List<String> advice,
+            List<Hop> hops,
+            List<Refused> unserved) {}
+
+    /**
+     * How this node passes requests on to one entry point of another node.
+     *
+     * @param scheme {@code https} or {@code http}
+     * @param way {@code proxy}: with the visitor's address; {@code headers}: with this node's
+     * @param reason why it is not {@code proxy}, with the remedy; else empty
+     */
+    public record Hop(String node, String scheme, String way, String reason) {}
+
+    /**
+     * A route of another node that this node refuses, because the hop would not be safe for it.
+     *
+     * @param node that has it
+     * @param reason the cause and its remedies
+     */
+    public record Refused(String host, String rule, String scheme, String node, String reason) {}
 
     /**
      * What this node's Traefik leads requests to.
@@ -95,7 +116,22 @@ public final class DiscoveredJson {
                         .toList(),
                 status.on() ? applications(stages) : List.of(),
                 status.on() ? written(stages) : List.of(),
-                status.advice());
+                status.advice(),
+                status.hops().stream()
+                        .map(hop -> new Hop(
+                                hop.node().value(),
+                                hop.scheme().word(),
+                                hop.way().word(),
+                                hop.reason()))
+                        .toList(),
+                status.unserved().stream()
+                        .map(one -> new Refused(
+                                one.requests().host(),
+                                one.requests().rule(),
+                                one.requests().scheme().word(),
+                                one.node().value(),
+                                one.reason()))
+                        .toList());
     }
 
     private static List<Application> applications(Stages stages) {

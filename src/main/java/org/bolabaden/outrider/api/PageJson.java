@@ -19,6 +19,7 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.DiscoveredRoute;
 import org.bolabaden.outrider.registry.HostClaim;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Section;
@@ -165,8 +166,7 @@ final class PageJson {
         /** By plain HTTP where this node ends no TLS: whoever does redirects. */
         private Optional<String> url(Service service) {
             if (service.route().isPresent()) {
-                return service.route()
-                        .map(route -> (route.secure() ? "https://" : "http://") + route.host() + route.path());
+                return service.route().map(DiscoveredRoute::link);
             }
             NodeSettings settings = stages.settings();
             boolean secure = settings.traefik().httpsEntryPoint().isPresent()

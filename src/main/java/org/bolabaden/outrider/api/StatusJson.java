@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.bolabaden.outrider.discovery.NodeHop;
 import org.bolabaden.outrider.distribution.DistributionStatus;
 import org.bolabaden.outrider.dns.DnsStatus;
 import org.bolabaden.outrider.haproxy.ActualState;
@@ -121,6 +122,7 @@ public final class StatusJson {
                 && isSettled(stages)
                 && stages.health().isolation().isEmpty()
                 && stages.discovery().status().fault().isEmpty()
+                && stages.discovery().status().hops().stream().noneMatch(NodeHop::broken)
                 && stages.records().status().flatMap(DnsStatus::complaint).isEmpty();
         return new Status(
                 ok ? "ok" : "degraded",

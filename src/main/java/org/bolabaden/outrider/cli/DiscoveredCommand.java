@@ -3,6 +3,8 @@ package org.bolabaden.outrider.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.PrintWriter;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
 import org.bolabaden.outrider.api.DiscoveredJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -54,6 +56,36 @@ final class DiscoveredCommand extends JsonCommand {
                 terminal.say("  " + home.reason());
             });
         }
+        // A sidecar of an earlier release has neither.
+        printUnserved(terminal, Objects.requireNonNullElse(all.unserved(), List.of()));
+        printHops(terminal, Objects.requireNonNullElse(all.hops(), List.of()));
+    }
+
+    private static void printUnserved(Terminal terminal, List<DiscoveredJson.Refused> unserved) {
+        if (!unserved.isEmpty()) {
+            terminal.out().printf("%nOf other nodes, which this node does not serve:%n");
+        }
+        unserved.forEach(route -> {
+            String name = terminal.strong("%-36s".formatted(route.scheme() + "://" + route.host()));
+            terminal.out().printf("%s  on %s by %s%n", name, route.node(), route.rule());
+            terminal.say("  " + route.reason());
+        });
+    }
+
+    private static void printHops(Terminal terminal, List<DiscoveredJson.Hop> hops) {
+        if (!hops.isEmpty()) {
+            terminal.out().printf("%nHops to the other nodes:%n");
+        }
+        hops.forEach(hop -> {
+            String name = terminal.strong("%-36s".formatted(hop.node() + ", " + hop.scheme()));
+            terminal.out()
+                    .printf(
+                            "%s  %s%n",
+                            name, hop.reason().isEmpty() ? "PROXY, with the visitor's address" : "by headers");
+            if (!hop.reason().isEmpty()) {
+                terminal.say("  " + hop.reason());
+            }
+        });
     }
 
     /** From whom, since when, and by which rule; and who has something else there. */

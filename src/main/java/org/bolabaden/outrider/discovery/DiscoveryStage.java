@@ -2,10 +2,8 @@ package org.bolabaden.outrider.discovery;
 
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.observe.Event;
@@ -23,13 +20,11 @@ import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
 import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.observe.Worker;
-import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.PeerList;
-import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.Stage;
 
 /**
@@ -47,6 +42,8 @@ public final class DiscoveryStage implements Stage {
     private final EventSink events;
     private final TraefikWatch traefik;
     private final OwnOffers offers;
+    private final HopProver prover;
+    private final NodeAuthorities authorities = new NodeAuthorities();
     private final SharedChallenges challenges;
     private final DrainedContainers drained =
             new DrainedContainers(() -> running().registry());
@@ -56,35 +53,13 @@ public final class DiscoveryStage implements Stage {
     private volatile Runnable changed = () -> {};
     private volatile Consumer<BackendId> check = backend -> {};
     private volatile Runnable news = () -> {};
-    private volatile Merged merged;
+    private volatile DiscoveredState merged;
+    private volatile Optional<String> authoritiesFault = Optional.empty();
     private volatile EdgeCheckPace pace = new EdgeCheckPace(Map.of());
-    private volatile Map<NodeName, NodeOffers> words;
+    private volatile Map<NodeName, NodeOffers> offersByNode;
     // Of the worker.
     private Map<NodeName, NodeOffers> written;
     private boolean working;
-
-    /**
-     * What runs.
-     *
-     * @param files what it was made of
-     * @param words likewise
-     * @param containers likewise
-     * @param routes what came to that from labels
-     */
-    private record Merged(
-            Configuration files,
-            Map<NodeName, NodeOffers> words,
-            Map<String, URI> containers,
-            Configuration running,
-            List<SharedRoute> routes) {
-        /** Whether the same comes of the same. Only what is gone changes by time alone: it is forgotten. */
-        boolean isOf(Configuration now, Map<NodeName, NodeOffers> latest, Map<String, URI> own) {
-            return files.equals(now)
-                    && words.equals(latest)
-                    && containers.equals(own)
-                    && routes.stream().noneMatch(SharedRoute::isGone);
-        }
-    }
 
     /**
      * Knows what an earlier process knew, and asks nobody yet.
@@ -101,8 +76,8 @@ public final class DiscoveryStage implements Stage {
         this.disk = KnownOffers.in(stateDirectory);
         this.kept =
                 new StateFile(events, "after a restart, services of nodes that are out of reach would not be known");
-        this.words = read(events);
-        this.written = words;
+        this.offersByNode = read(events);
+        this.written = offersByNode;
         Configuration now = files.get();
         NodeName self = now.registry().nameOf(now.settings().node());
         this.worker = new Worker(
@@ -112,9 +87,14 @@ public final class DiscoveryStage implements Stage {
                 Duration.ZERO,
                 this::turn,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
-        this.offers = new OwnOffers(Optional.ofNullable(words.get(self)), this::offered, clock);
+        this.prover = new HopProver(files, () -> offersByNode, stateDirectory, worker::wake, events);
+        this.offers = new OwnOffers(
+                Optional.ofNullable(offersByNode.get(self)),
+                () -> prover.known().resolved(),
+                this::offered,
+                clock);
         this.traefik = new TraefikWatch(files, offers, drained::look, events);
-        this.merged = merge(now, Optional.empty());
+        this.merged = merge(now, known(now), Optional.empty());
     }
 
     private Map<NodeName, NodeOffers> read(EventSink events) {
@@ -164,38 +144,34 @@ public final class DiscoveryStage implements Stage {
     /** What runs now. Blocks for a moment after the files changed. */
     public Configuration running() {
         Configuration now = files.get();
-        Merged last = merged;
+        DiscoveredState last = merged;
         return last.files().equals(now) ? last.running() : follow(now).running();
     }
 
-    private synchronized Merged follow(Configuration now) {
+    private synchronized DiscoveredState follow(Configuration now) {
         if (!merged.files().equals(now)) {
-            merged = merge(now, Optional.of(merged));
+            merged = merge(now, known(now), Optional.of(merged));
         }
         return merged;
     }
 
-    private Merged merge(Configuration now, Optional<Merged> before) {
-        Map<NodeName, NodeOffers> latest = words;
-        Map<String, URI> containers = offers.seen().containers();
-        SharedServices shared = SharedServices.of(now.settings(), now.registry(), latest, containers, clock.instant());
+    /** Without its copy of the authorities HAProxy would refuse its whole file, so there is no PROXY hop then. */
+    private SharedServices.Known known(Configuration now) {
+        KnownHops hops = prover.known();
+        return new SharedServices.Known(
+                offersByNode,
+                offers.seen().containers(),
+                authoritiesFault.isEmpty() ? hops : hops.withoutKey(),
+                authorities.text(now.settings()));
+    }
+
+    private DiscoveredState merge(Configuration now, SharedServices.Known known, Optional<DiscoveredState> before) {
+        DiscoveredState next = DiscoveredState.of(now, known, before, clock.instant());
         pace = EdgeCheckPace.of(
-                shared.routes(),
+                next.shared().routes(),
                 now.registry().discovery(),
                 now.registry().nameOf(now.settings().node()));
-        if (shared.routes().isEmpty()) {
-            return new Merged(now, latest, containers, now, List.of());
-        }
-        Optional<Configuration> same = before.filter(last -> last.files().equals(now))
-                .map(Merged::running)
-                .filter(last -> last.registry().equals(shared.registry()));
-        Instant at = before.isEmpty() ? now.at() : clock.instant();
-        return new Merged(
-                now,
-                latest,
-                containers,
-                same.orElseGet(() -> new Configuration(now.settings(), shared.registry(), at)),
-                shared.routes());
+        return next;
     }
 
     /** Something was heard from a peer. Never blocks; any thread. */
@@ -203,18 +179,27 @@ public final class DiscoveryStage implements Stage {
         worker.wake();
     }
 
-    /** Whether a node was not heard yet, nor by an earlier process: a file made now would take its names from visitors. */
+    /**
+     * Whether a node was not heard yet, nor by an earlier process, or its name is not resolved yet. A file made now would take its names
+     * from visitors.
+     */
     public boolean awaitsNodes() {
         Configuration now = files.get();
-        Set<NodeName> known = new HashSet<>(merged.words().keySet());
+        if (now.settings().discovery().isEmpty()) {
+            return false;
+        }
+        SharedServices.Known known = merged.known();
+        Set<NodeName> answered = new HashSet<>(known.offers().keySet());
         heard.get().forEach((node, said) -> {
             if (said.isEmpty()) {
-                known.add(node);
+                answered.add(node);
             }
         });
-        return now.settings().discovery().isPresent()
-                && !known.containsAll(
-                        PeerList.of(now.settings(), now.registry()).keySet());
+        return !answered.containsAll(PeerList.of(now.settings(), now.registry()).keySet())
+                || !known.hops()
+                        .resolved()
+                        .keySet()
+                        .containsAll(PeerEdges.names(now.settings(), now.registry(), known.offers()));
     }
 
     /** What this node tells the others of its Traefik; empty: nothing. */
@@ -227,7 +212,7 @@ public final class DiscoveryStage implements Stage {
 
     /** What each node said last of its Traefik, this one too. */
     public Map<NodeName, NodeOffers> told() {
-        return words;
+        return offersByNode;
     }
 
     /** What an operator may see of it. */
@@ -235,15 +220,10 @@ public final class DiscoveryStage implements Stage {
         if (files.get().settings().discovery().isEmpty()) {
             return DiscoveryStatus.OFF;
         }
-        Map<NodeName, Integer> offered = new TreeMap<>();
-        words.forEach((node, word) -> offered.put(node, (int)
-                word.routes().stream().filter(route -> route.gone().isEmpty()).count()));
-        List<String> advice = Stream.concat(
-                        offers.advice().stream()
-                                .flatMap(found -> found.lines(NodeAddresses.of(files.get()), words).stream()),
-                        challenges.fault().stream())
+        List<String> faults = Stream.of(challenges.fault(), prover.fault(), authoritiesFault)
+                .flatMap(Optional::stream)
                 .toList();
-        return new DiscoveryStatus(true, offers.seen().home(), traefik.fault(), offered, advice);
+        return merged.status(offers.seen().home(), traefik.fault(), offers.advice(), faults);
     }
 
     /** Why this node's Traefik is held for dead; empty: it answers, or is not asked. */
@@ -265,8 +245,13 @@ public final class DiscoveryStage implements Stage {
         Configuration now = files.get();
         if (now.settings().discovery().isPresent()) {
             Map<NodeName, NodeOffers> latest = latest(now);
-            words = latest;
-            // First: Traefik asks for a certificate as soon as it has a name.
+            if (!latest.equals(offersByNode)) {
+                offersByNode = latest;
+                prover.worker().wake();
+            }
+            offers.followNames();
+            keepAuthorities(now.settings());
+            // Before the file: Traefik asks for a certificate as soon as it has a name.
             shareChallenges(now.settings());
             if (remerge(now)) {
                 changed.run();
@@ -282,44 +267,52 @@ public final class DiscoveryStage implements Stage {
 
     private void shareChallenges(NodeSettings settings) {
         offers.advice()
-                .ifPresent(found ->
-                        own().ifPresent(word -> challenges.keep(settings, found.edge(), word, words.values())));
+                .ifPresent(found -> own().ifPresent(own -> challenges.keep(
+                        settings,
+                        found.edge(),
+                        own,
+                        HopChoices.of(settings, files.get().registry(), offersByNode, prover.known())
+                                .offers()
+                                .values())));
     }
 
+    private void keepAuthorities(NodeSettings settings) {
+        try {
+            if (prover.known().proofs().values().stream().anyMatch(HopProof::carries)) {
+                NodeAuthorities.keepCopy(settings, authorities.text(settings));
+            }
+            authoritiesFault = Optional.empty();
+        } catch (IOException failed) {
+            authoritiesFault =
+                    Optional.of("there is no PROXY hop, since HAProxy cannot be given the authorities of the nodes'"
+                            + " certificates: " + failed.getMessage());
+        }
+    }
+
+    /** Returns true if the running configuration has changed. */
     private synchronized boolean remerge(Configuration now) {
-        Merged before = merged;
-        if (before.isOf(now, words, offers.seen().containers())) {
+        DiscoveredState before = merged;
+        SharedServices.Known known = known(now);
+        if (before.isOf(now, known)) {
             return false;
         }
-        merged = merge(now, Optional.of(before));
-        RouteEvents.between(before.routes(), merged.routes()).forEach(events::emit);
-        checkMoved(before, merged);
+        merged = merge(now, known, Optional.of(before));
+        RouteEvents.between(before.shared().routes(), merged.shared().routes()).forEach(events::emit);
+        HopEvents.between(before.hops(), merged.hops()).forEach(events::emit);
+        merged.movedSince(before).forEach(check);
         return !merged.running().equals(before.running());
     }
 
-    /** Where containers of a known name came or went, its next check may be far off. */
-    private void checkMoved(Merged before, Merged now) {
-        Map<ServiceName, SharedRoute> known =
-                before.routes().stream().collect(Collectors.toMap(SharedRoute::name, route -> route));
-        now.routes().stream()
-                .filter(route ->
-                        !known.getOrDefault(route.name(), route).owners().equals(route.owners()))
-                .flatMap(route -> before.running().registry().service(route.name()).stream())
-                .flatMap(service -> service.backends().stream())
-                .map(Backend::id)
-                .forEach(check);
-    }
-
-    /** Of each node of the fleet what it said last, be it to an earlier process. */
+    /** Returns each node's latest offers, including those restored from disk. */
     private Map<NodeName, NodeOffers> latest(Configuration now) {
-        Map<NodeName, NodeOffers> all = new TreeMap<>(words);
+        Map<NodeName, NodeOffers> all = new TreeMap<>(offersByNode);
         all.keySet().retainAll(PeerList.of(now.settings(), now.registry()).keySet());
         heard.get()
                 .forEach((node, said) -> silent.holding(node, said, Optional.ofNullable(all.get(node)), clock.instant())
-                        .ifPresentOrElse(word -> all.put(node, word), () -> all.remove(node)));
+                        .ifPresentOrElse(held -> all.put(node, held), () -> all.remove(node)));
         offers.seen()
                 .offers()
-                .ifPresent(word -> all.put(now.registry().nameOf(now.settings().node()), word));
+                .ifPresent(held -> all.put(now.registry().nameOf(now.settings().node()), held));
         return all;
     }
 
@@ -329,18 +322,20 @@ public final class DiscoveryStage implements Stage {
             working = true;
             traefik.start();
             worker.start();
+            prover.worker().start();
         }
     }
 
     @Override
     public Stream<Heartbeat> heartbeats() {
-        return Stream.of(worker.heartbeat(), traefik.heartbeat());
+        return Stream.of(worker.heartbeat(), prover.worker().heartbeat(), traefik.heartbeat());
     }
 
     @Override
     public void close() {
         traefik.close();
         worker.close();
+        prover.close();
         challenges.close();
     }
 }

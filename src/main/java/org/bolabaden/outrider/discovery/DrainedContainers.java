@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.DiscoveredRoute;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.traefik.TraefikApi;
@@ -40,7 +39,8 @@ final class DrainedContainers {
     }
 
     private static boolean isRaised(Service service, TraefikApi api) {
-        OptionalInt above = service.route().map(DiscoveredRoute::above).orElse(OptionalInt.empty());
+        OptionalInt above =
+                service.route().map(route -> route.legs().getFirst().above()).orElse(OptionalInt.empty());
         return service.backends().size() > 1
                 && above.isPresent()
                 && api.priority(service.name().value()).equals(above);

@@ -3,24 +3,41 @@ package org.bolabaden.outrider.discovery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.bolabaden.outrider.registry.NodeName;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.DiscoveryRules;
 
 /**
- * What in a node's Traefik will go wrong for visitors who come by another node, each with what to write. Pure.
+ * What in this node's Traefik will go wrong for visitors who come by another node, by whichever hop, each with what to write. Pure.
  *
  * @param edge what it is set to
  * @param tlsChallenge whether one of its resolvers uses TLS-ALPN-01
  * @param hasResolver whether it gets certificates for the names of other nodes
  */
 record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasResolver) {
+    // Suffixes that public DNS does not have (RFC 8375, RFC 6762 and its appendix G).
+    private static final Pattern PRIVATE_NAME =
+            Pattern.compile(".+[.](home[.]arpa|internal|local|localdomain|lan|home|corp|intranet|private)");
 
-    /** One line each, beside these nodes and what they say. */
-    List<String> lines(NodeAddresses nodes, Map<NodeName, NodeOffers> words) {
-        List<String> lines = new ArrayList<>();
-        if (nodes.known().filter(List::isEmpty).isPresent()) {
-            return lines;
+    /** One line each. A node without peers gets none. */
+    List<String> lines(HopChoices fleet, DiscoveryRules rules) {
+        if (fleet.nodes().peers().isEmpty()) {
+            return List.of();
         }
+        return Stream.of(
+                        certificates(),
+                        new HopAdvice(fleet).lines(edge),
+                        uploads(fleet),
+                        encodedCharacters(fleet),
+                        privateNames(fleet, rules))
+                .flatMap(Function.identity())
+                .toList();
+    }
+
+    private Stream<String> certificates() {
+        List<String> lines = new ArrayList<>();
         edge.ownChallenges()
                 .forEach(
                         entryPoint -> lines.add("certificates by HTTP-01 fail whenever the authority asks another node:"
@@ -34,25 +51,58 @@ record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasResolver) 
                     + " set traefik.https_entrypoint and cert_resolver in watcher.yaml, as labels have it: "
                     + edge.resolvers().getFirst());
         }
-        if (nodes.known().isPresent() && !nodes.areAllIn(edge.trusted())) {
-            lines.add("applications see another node in place of the visitor who comes by it:"
-                    + " add the nodes' addresses to forwardedHeaders.trustedIPs of Traefik's entry point");
-        }
-        edge.limitsByAddress()
-                .forEach(name -> lines.add("the rate limit " + name + " takes all visitors of another node for one:"
-                        + " give it sourceCriterion.requestHeaderName: X-Real-Ip"));
-        edge.readTimeout()
-                .ifPresent(own -> words.forEach((node, word) -> {
-                    if (!word.routes().isEmpty()
-                            && word.readTimeout()
-                                    .map(theirs -> theirs.toSeconds() > own.toSeconds())
-                                    .orElse(true)) {
-                        lines.add("uploads for containers on " + node + " break here after " + own.toSeconds()
+        return lines.stream();
+    }
+
+    private Stream<String> uploads(HopChoices fleet) {
+        return edge.readTimeout().stream()
+                .flatMap(own -> fleet.offers().entrySet().stream()
+                        .filter(one -> !one.getValue().routes().isEmpty()
+                                && one.getValue()
+                                        .readTimeout()
+                                        .map(theirs -> theirs.toSeconds() > own.toSeconds())
+                                        .orElse(true))
+                        .map(one -> "uploads for containers on " + one.getKey() + " break here after " + own.toSeconds()
                                 + " s: set"
                                 + " transport.respondingTimeouts.readTimeout of Traefik's entry point to "
-                                + word.readTimeout().orElse(Duration.ZERO).toSeconds() + "s, as it is there");
-                    }
-                }));
-        return lines;
+                                + one.getValue()
+                                        .readTimeout()
+                                        .orElse(Duration.ZERO)
+                                        .toSeconds() + "s, as it is there"));
+    }
+
+    private static Stream<String> encodedCharacters(HopChoices fleet) {
+        return fleet.doors()
+                .filter(door -> fleet.hasRoutes(door.node(), door.scheme()))
+                .flatMap(door -> {
+                    List<String> refused =
+                            new ArrayList<>(fleet.ownDoor(door.scheme()).refusedCharacters());
+                    refused.removeAll(fleet.settingsOf(door)
+                            .map(EdgeFacts.Door::refusedCharacters)
+                            .orElse(refused.stream().toList()));
+                    return refused.stream()
+                            .limit(1)
+                            .map(any -> "this node refuses encoded characters in paths that " + door.node()
+                                    + " allows for its containers: give"
+                                    + " Traefik "
+                                    + refused.stream()
+                                            .map(key -> "--entryPoints." + fleet.ownEntryPoint(door.scheme())
+                                                    + ".http.encodedCharacters." + key + "=true")
+                                            .collect(Collectors.joining(" ")));
+                });
+    }
+
+    /** Told at every node: the owner may never have needed a login, and the public node is the one that opens the name. */
+    private static Stream<String> privateNames(HopChoices fleet, DiscoveryRules rules) {
+        return fleet.offers().values().stream()
+                .flatMap(said -> said.routes().stream())
+                .filter(route -> route.gone().isEmpty() && route.allowed().isEmpty())
+                .map(OfferedRoute::host)
+                .filter(host -> PRIVATE_NAME.matcher(host).matches() && rules.takes(host) && !rules.lists(host))
+                .distinct()
+                .map(host -> host
+                        + " is a private name, and every node serves it, one with a public address to strangers too: write"
+                        + " discovery: {names: [\"!" + host
+                        + "\"]} into services.yaml, or list it there without ! if that is meant");
     }
 }

@@ -14,22 +14,19 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  * Settings of a node's Traefik that make no difference on one host, and do where requests pass two.
  *
  * @param readTimeout within which a visitor has to send his request; empty: he has all the time
- * @param trusted whose {@code X-Forwarded-*} it believes, as CIDR
  * @param sharedChallenges the entry points at which routers of ours may answer HTTP-01
  * @param ownChallenges those at which they may not
  * @param resolvers that labels name
- * @param limitsByAddress middlewares that count requests by the address which they come from
+ * @param limitsByAddress middlewares that count requests by the address which they come from, or by one at a fixed depth of X-Forwarded-For
  * @param oldRules whether it reads rules as Traefik 2 did
  */
 record EdgeSettings(
         Optional<Duration> readTimeout,
-        List<String> trusted,
         List<String> sharedChallenges,
         List<String> ownChallenges,
         List<String> resolvers,
         List<String> limitsByAddress,
         boolean oldRules) {
-    private static final List<String> EVERYBODY = List.of("0.0.0.0/0", "::/0");
 
     /** Reads them of the entry point at which the other nodes ask. */
     static EdgeSettings read(TraefikConfig config, EntryPoints names) {
@@ -37,9 +34,6 @@ record EdgeSettings(
         EntryPoint edge = config.entryPoints().getOrDefault(name, new EntryPoint(name, KeyTree.MISSING));
         return new EdgeSettings(
                 edge.readTimeout(),
-                edge.forwardedHeaders().insecure()
-                        ? EVERYBODY
-                        : edge.forwardedHeaders().trustedIps(),
                 entryPointsOf("acme-http-bypass@internal", config),
                 entryPointsOf("acme-http@internal", config),
                 config.http().routers().values().stream()
@@ -58,12 +52,14 @@ record EdgeSettings(
 
     private static boolean limitsByAddress(Middleware middleware) {
         KeyTree source = middleware.settings().at("sourceCriterion");
-        return middleware.type().equals("ratelimit")
+        return (middleware.type().equals("ratelimit")
+                        || (middleware.type().equals("inflightreq")
+                                && source.at("ipStrategy").exists()))
                 && middleware.definition().at("usedBy").exists()
                 && middleware.name().indexOf(':') < 0
                 && !source.at("requestHeaderName").exists()
                 && !source.at("requestHost").exists()
-                && source.at("ipStrategy").keys().isEmpty();
+                && source.at("ipStrategy", "excludedIPs").texts().isEmpty();
     }
 
     private static List<String> entryPointsOf(String router, TraefikConfig config) {

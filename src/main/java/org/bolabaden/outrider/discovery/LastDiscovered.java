@@ -18,8 +18,11 @@ public final class LastDiscovered {
                     : SharedServices.of(
                                     settings,
                                     files,
-                                    KnownOffers.in(settings.stateDir()).read(),
-                                    Map.of(),
+                                    new SharedServices.Known(
+                                            KnownOffers.in(settings.stateDir()).read(),
+                                            Map.of(),
+                                            HopsFile.in(settings.stateDir()).read(),
+                                            new NodeAuthorities().text(settings)),
                                     Instant.now())
                             .registry();
         } catch (IOException unreadable) {

@@ -2,44 +2,88 @@ package org.bolabaden.outrider.discovery;
 
 import java.net.InetAddress;
 import java.net.URI;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.names.HostResolver;
 import org.bolabaden.outrider.registry.AddressRange;
-import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.Node;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.PeerList;
+import org.bolabaden.outrider.registry.Registry;
 
 /**
- * Where requests of the other nodes come from.
+ * The IP addresses of the nodes, which their requests come from. Pure.
  *
- * @param known empty: of one of them no address is written
+ * @param peers of each other node; empty for one whose name has not been resolved
+ * @param own of this node
  */
-record NodeAddresses(Optional<List<InetAddress>> known) {
+record NodeAddresses(Map<NodeName, List<InetAddress>> peers, List<InetAddress> own) {
+
     NodeAddresses {
-        known = known.map(List::copyOf);
+        peers = Collections.unmodifiableMap(new TreeMap<>(peers));
+        own = List.copyOf(own);
     }
 
-    static NodeAddresses of(Configuration now) {
-        List<InetAddress> addresses = new ArrayList<>();
-        for (URI peer : PeerList.of(now.settings(), now.registry()).values()) {
-            String host = String.valueOf(peer.getHost()).replaceAll("[\\[\\]]", "");
-            if (!HostName.isAddress(host)) {
-                return new NodeAddresses(Optional.empty());
-            }
-            addresses.add(InetAddress.ofLiteral(host));
-        }
-        return new NodeAddresses(Optional.of(addresses));
+    /**
+     * By the configuration.
+     *
+     * @param resolved the addresses of the host names in it
+     */
+    static NodeAddresses of(NodeSettings settings, Registry registry, Map<String, List<InetAddress>> resolved) {
+        Map<NodeName, List<InetAddress>> peers = new TreeMap<>();
+        PeerList.of(settings, registry)
+                .forEach((node, url) -> peers.put(node, addresses(hosts(node, url, registry), resolved)));
+        return new NodeAddresses(peers, addresses(Stream.of(ownHost(settings, registry)), resolved));
     }
 
+    /** What the configuration gives as the address of a peer: IP addresses, or names. */
+    static Stream<String> hosts(NodeName node, URI url, Registry registry) {
+        return Stream.concat(
+                written(node, registry).stream(), Stream.of(Endpoint.of(url).host()));
+    }
+
+    /** The same of this node. */
+    static String ownHost(NodeSettings settings, Registry registry) {
+        NodeName self = registry.nameOf(settings.node());
+        return written(self, registry).orElse(self.value());
+    }
+
+    private static Optional<String> written(NodeName node, Registry registry) {
+        return Optional.ofNullable(registry.nodes().get(node)).flatMap(Node::address);
+    }
+
+    static List<InetAddress> addresses(Stream<String> hosts, Map<String, List<InetAddress>> resolved) {
+        return hosts.flatMap(host -> HostName.isAddress(host)
+                        ? Stream.of(InetAddress.ofLiteral(host))
+                        : resolved.getOrDefault(host, List.of()).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether every other node is known to be in these ranges. */
     boolean areAllIn(List<String> ranges) {
-        return known.filter(all -> all.stream().allMatch(node -> AddressRange.areWith(node, ranges)))
-                .isPresent();
+        return peers.values().stream()
+                .allMatch(node -> !node.isEmpty() && node.stream().allMatch(one -> AddressRange.areWith(one, ranges)));
     }
 
-    /** Whether one of them is there, as far as is known. */
-    boolean mayBeIn(List<String> ranges) {
-        return known.map(all -> all.stream().anyMatch(node -> AddressRange.areWith(node, ranges)))
-                .orElse(true);
+    /** Those of the other nodes as text. An address that this node has too is left out. */
+    List<String> ofPeers() {
+        return texts(peers.values().stream().flatMap(List::stream).filter(one -> !own.contains(one)));
+    }
+
+    /** Those of all nodes as text. */
+    List<String> ofAll() {
+        return texts(Stream.concat(own.stream(), peers.values().stream().flatMap(List::stream)));
+    }
+
+    private static List<String> texts(Stream<InetAddress> addresses) {
+        return addresses.map(HostResolver::text).distinct().sorted().toList();
     }
 }

@@ -1,11 +1,17 @@
 package org.bolabaden.outrider.discovery;
 
+import java.net.InetAddress;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.registry.AddressRange;
+import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
+import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.traefik.model.EntryPoint;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
  * The two entry points of a node's Traefik that visitors use, and where the other nodes reach them.
@@ -17,9 +23,11 @@ import org.bolabaden.outrider.traefik.model.EntryPoint;
 record NodeEdge(EntryPoints names, URI url, Optional<URI> plainUrl) {
     private static final int HTTPS = 443;
     private static final int HTTP = 80;
+    private static final List<String> PRIVATE_RANGES =
+            List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "127.0.0.0/8", "fc00::/7", "::1");
 
     /**
-     * Finds them by their ports, since each node may call them otherwise.
+     * Finds them by the settings, by their usual names, or by their ports.
      *
      * @param url where the others reach that Traefik
      * @param named what the settings call them
@@ -52,13 +60,30 @@ record NodeEdge(EntryPoints names, URI url, Optional<URI> plainUrl) {
                 plain.map(name -> plain(url, asTheyAre ? plainPort.orElse(HTTP) : HTTP)));
     }
 
+    /** The entry point for that scheme, if Traefik has it. */
+    Optional<EntryPoint> entryPoint(EdgeScheme scheme, TraefikConfig config) {
+        return names.of(scheme).map(config.entryPoints()::get);
+    }
+
+    /**
+     * The entry point for visitors at that port. Where there is a choice, a wrong guess would open an internal one to strangers. So it is the
+     * one with the usual name, else the only one that is not bound to a private address, else none.
+     */
     private static Optional<String> at(int port, String usual, Map<String, EntryPoint> entryPoints) {
-        return entryPoints.entrySet().stream()
-                .filter(entry -> entry.getValue().port() == port)
-                .map(Map.Entry::getKey)
-                .sorted()
-                .findFirst()
-                .or(() -> Optional.of(usual).filter(entryPoints::containsKey));
+        List<EntryPoint> there = entryPoints.values().stream()
+                .filter(one -> one.port() == port && !one.udp())
+                .toList();
+        List<EntryPoint> open = there.size() > 1
+                ? there.stream().filter(one -> !isPrivate(one.host())).toList()
+                : there;
+        if (entryPoints.containsKey(usual)) {
+            return Optional.of(usual);
+        }
+        return open.size() == 1 ? Optional.of(open.getFirst().name()) : Optional.empty();
+    }
+
+    private static boolean isPrivate(String host) {
+        return HostName.isAddress(host) && AddressRange.areWith(InetAddress.ofLiteral(host), PRIVATE_RANGES);
     }
 
     private static URI plain(URI url, int port) {

@@ -4,18 +4,22 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
 
 /**
- * What a node says of its Traefik to the others. Immutable.
+ * What a node tells the others of its Traefik. Immutable.
  *
  * @param edge where the others reach it
  * @param plainEdge where they reach it over plain HTTP; empty: nowhere
  * @param entryPoints what it calls the entry points of both
  * @param routes what it takes for them, by host and router
  * @param closed hosts that want something of visitors which no other node can pass on, such as a client certificate
- * @param home routers that this node keeps for itself, so that its file for Traefik has none before them
- * @param readTimeout within which a visitor has to send his request; empty: he has all the time
+ * @param home routers that this node keeps for itself
+ * @param readTimeout within which a visitor has to send his request; empty: there is no limit
+ * @param facts what decides which hop may be used; empty: the node runs a release that knows the hop by headers alone
  */
 public record NodeOffers(
         URI edge,
@@ -24,13 +28,36 @@ public record NodeOffers(
         List<OfferedRoute> routes,
         List<String> closed,
         List<HomeRouter> home,
-        Optional<Duration> readTimeout) {
+        Optional<Duration> readTimeout,
+        Optional<EdgeFacts> facts) {
+
     public NodeOffers {
         routes = List.copyOf(routes);
         closed = List.copyOf(closed);
         home = List.copyOf(home);
     }
 
-    /** A router for that host. */
-    public record HomeRouter(String host, int priority) {}
+    /** The URL of the entry point for that scheme; empty: the node has none. */
+    Optional<URI> edge(EdgeScheme scheme) {
+        return Stream.concat(plainEdge.stream(), Stream.of(edge))
+                .filter(url -> scheme.word().equals(url.getScheme()))
+                .findFirst();
+    }
+
+    /** How the entry point for that scheme is set; empty: the node has none, or does not say. */
+    Optional<EdgeFacts.Door> door(EdgeScheme scheme) {
+        return facts.map(known -> known.doors().get(scheme));
+    }
+
+    /**
+     * A router for that host which stays at home.
+     *
+     * @param rule what it takes of that host; empty: the name is each node's own, or the rule is not known
+     * @param schemes at which it listens
+     */
+    public record HomeRouter(String host, int priority, String rule, Set<EdgeScheme> schemes) {
+        public HomeRouter {
+            schemes = Set.copyOf(schemes);
+        }
+    }
 }

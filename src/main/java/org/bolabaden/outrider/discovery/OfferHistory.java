@@ -55,7 +55,7 @@ record OfferHistory(List<OfferedRoute> routes, Set<String> missed, Map<String, I
         List<OfferedRoute> next = new ArrayList<>();
         for (OfferedRoute route : offered) {
             OfferedRoute known = before.remove(route.key());
-            next.add(known == null ? route : route.since(known.since()));
+            next.add(known == null ? route : route.after(known));
         }
         Set<String> lacking = new HashSet<>();
         for (OfferedRoute route : before.values()) {

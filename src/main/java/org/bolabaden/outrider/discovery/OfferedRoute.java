@@ -1,26 +1,26 @@
 package org.bolabaden.outrider.discovery;
 
 import java.time.Instant;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.registry.EdgeScheme;
 
 /**
- * Requests for one host that a node's Traefik takes, and offers to take from the others.
+ * Requests for one host that a node's Traefik takes, and offers to take from the other nodes.
  *
- * @param router that takes them, with its provider; of one over TLS and one without, the former
+ * @param router that takes them, with its provider; the one for HTTPS where there are two
  * @param service that it leads to, without its provider
  * @param port at which the application listens; 0: Traefik does not say
  * @param rule which requests they are, in the syntax of Traefik 3
- * @param host whose requests they are
- * @param whole whether it takes whatever is asked of that host
- * @param path one that it takes
- * @param priority the lowest of its routers
- * @param secure whether it is served by TLS
- * @param plain whether it is served over plain HTTP
+ * @param whole whether it takes every request for that host
+ * @param path at which a check reaches it; empty: the rule asks for more than host and path
  * @param login whether an answer may come from a login
- * @param allowed the addresses that it lets in, as CIDR; empty: everybody
  * @param http2 whether it needs HTTP/2 all the way
  * @param sticky whether a visitor stays with one container
+ * @param legs the schemes that it is served by, at least one
  * @param since when that node's Traefik had it first
  * @param gone when it had it no longer; empty: it has it
  */
@@ -31,26 +31,45 @@ public record OfferedRoute(
         String rule,
         String host,
         boolean whole,
-        String path,
-        int priority,
-        boolean secure,
-        boolean plain,
+        Optional<String> path,
         boolean login,
-        List<String> allowed,
         boolean http2,
         boolean sticky,
+        Map<EdgeScheme, OfferedLeg> legs,
         Instant since,
         Optional<Instant> gone) {
+
     public OfferedRoute {
-        allowed = List.copyOf(allowed);
+        if (legs.isEmpty()) {
+            throw new IllegalArgumentException("a route is served by HTTPS, by HTTP or by both");
+        }
+        legs = Collections.unmodifiableMap(new EnumMap<>(legs));
     }
 
-    /** Who gave it to Traefik: {@code docker}. */
+    Optional<OfferedLeg> leg(EdgeScheme scheme) {
+        return Optional.ofNullable(legs.get(scheme));
+    }
+
+    /** HTTPS where it has that. Checks go by this scheme. */
+    EdgeScheme mainScheme() {
+        return legs.keySet().iterator().next();
+    }
+
+    /** The address ranges that it lets in, by the first scheme that has a list; empty: all addresses. */
+    List<String> allowed() {
+        return legs.values().stream()
+                .map(leg -> leg.needs().allowed())
+                .filter(ranges -> !ranges.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /** The provider that gave it to Traefik: {@code docker}. */
     String provider() {
         return router.substring(router.lastIndexOf('@') + 1);
     }
 
-    /** What makes it one thing for as long as a node has it. */
+    /** What identifies it for as long as a node has it. */
     String key() {
         return host + " " + router;
     }
@@ -59,46 +78,36 @@ public record OfferedRoute(
         return host.equals(other.host) && rule.equals(other.rule);
     }
 
-    /** Whether whoever wrote their labels meant one application. */
+    /** Whether the labels of both describe one application. */
     boolean isOfTheSame(OfferedRoute other) {
         return router.equals(other.router)
                 && service.equals(other.service)
                 && port == other.port
-                && allowed.equals(other.allowed);
+                && allowed().equals(other.allowed());
     }
 
-    OfferedRoute since(Instant first) {
-        return at(first, gone);
+    /** The same with what carries over from an earlier look: its age, and its excuses. */
+    OfferedRoute after(OfferedRoute known) {
+        Map<EdgeScheme, OfferedLeg> next = new EnumMap<>(legs);
+        next.replaceAll((scheme, leg) -> known.leg(scheme)
+                .map(before -> leg.with(leg.needs().after(before.needs()), leg.highest()))
+                .orElse(leg));
+        return with(next, known.since, gone);
     }
 
     OfferedRoute gone(Instant when) {
-        return at(since, Optional.of(when));
+        return with(legs, since, Optional.of(when));
     }
 
-    private OfferedRoute at(Instant first, Optional<Instant> end) {
-        return new OfferedRoute(
-                router, service, port, rule, host, whole, path, priority, secure, plain, login, allowed, http2, sticky,
-                first, end);
+    /** The same, served by that scheme too. */
+    OfferedRoute with(EdgeScheme scheme, OfferedLeg leg) {
+        Map<EdgeScheme, OfferedLeg> next = new EnumMap<>(legs);
+        next.put(scheme, leg);
+        return with(next, since, gone);
     }
 
-    /** The same with what another router, for requests without TLS, says of them. Nobody gets round a list by the other one. */
-    OfferedRoute withPlain(OfferedRoute other) {
+    private OfferedRoute with(Map<EdgeScheme, OfferedLeg> otherLegs, Instant first, Optional<Instant> end) {
         return new OfferedRoute(
-                router,
-                service,
-                port,
-                rule,
-                host,
-                whole,
-                path,
-                Math.min(priority, other.priority),
-                true,
-                true,
-                login,
-                allowed.isEmpty() ? other.allowed : allowed,
-                http2,
-                sticky,
-                since,
-                gone);
+                router, service, port, rule, host, whole, path, login, http2, sticky, otherLegs, first, end);
     }
 }

@@ -1,31 +1,28 @@
 package org.bolabaden.outrider.discovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.bolabaden.outrider.registry.AddressRange;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.EntryPoints;
 import org.bolabaden.outrider.registry.HostName;
-import org.bolabaden.outrider.traefik.model.Protocol;
-import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
- * {@link NodeOffers} as JSON, among what a node says of itself. Whoever says something that cannot be, says it of that route
- * alone: the others hold.
+ * {@link NodeOffers} as JSON, a part of what a node tells its peers. A route that cannot be is left out, and the others hold.
+ *
+ * <p>A release that knows the hop by headers alone passes on all of {@code routes}. So routes that this would open to strangers stand in
+ * {@code guarded_routes}, which it does not read.
  */
 public final class OffersJson {
     private static final int MOST = 10_000;
-    private static final int LONGEST_RULE = 10_000;
-    // Far from where the next lower one, or Traefik's own, would be another sign.
-    private static final int HIGHEST_PRIORITY = Integer.MAX_VALUE / 2 + 1;
-    private static final String PRINTABLE = "[\\x20-\\x7e]{1," + LONGEST_RULE + "}";
 
     private OffersJson() {}
 
@@ -39,70 +36,65 @@ public final class OffersJson {
         names.put("certified", offers.entryPoints().certified());
         names.put("redirects", offers.entryPoints().redirects());
         offers.readTimeout().ifPresent(time -> into.put("read_timeout_seconds", time.toSeconds()));
-        var routes = into.putArray("routes");
-        offers.routes().forEach(route -> write(route, routes.addObject()));
+        ArrayNode open = into.putArray("routes");
+        ArrayNode guarded = into.putArray("guarded_routes");
+        offers.routes().forEach(route -> RouteJson.write(route, (isGuarded(route) ? guarded : open).addObject()));
         offers.closed().forEach(into.putArray("closed")::add);
-        var home = into.putArray("home");
-        offers.home()
-                .forEach(router -> home.addObject().put("host", router.host()).put("priority", router.priority()));
+        ArrayNode home = into.putArray("home");
+        offers.home().forEach(router -> write(router, home.addObject()));
+        offers.facts().ifPresent(facts -> EdgeFactsJson.write(facts, into.putObject("facts")));
     }
 
-    private static void write(OfferedRoute route, ObjectNode into) {
-        into.put("host", route.host())
-                .put("router", route.router())
-                .put("service", route.service())
-                .put("port", route.port())
-                .put("rule", route.rule())
-                .put("whole", route.whole())
-                .put("path", route.path())
-                .put("priority", route.priority())
-                .put("secure", route.secure())
-                .put("plain", route.plain())
-                .put("login", route.login())
-                .put("http2", route.http2())
-                .put("sticky", route.sticky())
-                .put("since", route.since().toString());
-        route.allowed().forEach(into.putArray("allowed")::add);
-        route.gone().ifPresent(gone -> into.put("gone", gone.toString()));
+    private static boolean isGuarded(OfferedRoute route) {
+        return route.legs().values().stream()
+                .map(OfferedLeg::needs)
+                .anyMatch(needs -> needs.ownerOnly()
+                        || !(needs.excused() || needs.repeated().isEmpty()));
+    }
+
+    private static void write(NodeOffers.HomeRouter router, ObjectNode into) {
+        into.put("host", router.host()).put("priority", router.priority()).put("rule", router.rule());
+        router.schemes().stream().sorted().map(EdgeScheme::word).forEach(into.putArray("schemes")::add);
     }
 
     /** Reads them; empty: there are none. */
     public static Optional<NodeOffers> read(JsonNode from) {
-        Optional<URI> edge = url(from.path("edge"));
-        if (edge.isEmpty()) {
-            return Optional.empty();
-        }
-        List<OfferedRoute> routes = new ArrayList<>();
-        for (JsonNode one : from.path("routes")) {
-            if (routes.size() < MOST) {
-                route(one).ifPresent(routes::add);
-            }
-        }
-        return Optional.of(new NodeOffers(
-                edge.get(),
-                url(from.path("plain_edge")),
-                entryPoints(from.path("entry_points")),
-                routes,
-                texts(from.path("closed")).stream().filter(HostName::isValid).toList(),
-                home(from.path("home")),
-                Optional.of(Duration.ofSeconds(from.path("read_timeout_seconds").asInt()))
-                        .filter(Duration::isPositive)));
+        return url(from.path("edge"))
+                .map(edge -> new NodeOffers(
+                        edge,
+                        url(from.path("plain_edge")),
+                        entryPoints(from.path("entry_points")),
+                        Stream.concat(
+                                        from.path("routes").valueStream(),
+                                        from.path("guarded_routes").valueStream())
+                                .flatMap(one -> RouteJson.read(one).stream())
+                                .limit(MOST)
+                                .sorted(Comparator.comparing(OfferedRoute::key))
+                                .toList(),
+                        texts(from.path("closed")).stream()
+                                .filter(HostName::isValid)
+                                .toList(),
+                        from.path("home")
+                                .valueStream()
+                                .map(OffersJson::home)
+                                .filter(OfferLimits::canBe)
+                                .limit(MOST)
+                                .toList(),
+                        Optional.of(Duration.ofSeconds(
+                                        from.path("read_timeout_seconds").asInt()))
+                                .filter(Duration::isPositive),
+                        EdgeFactsJson.read(from.path("facts"))));
     }
 
-    private static List<NodeOffers.HomeRouter> home(JsonNode from) {
-        List<NodeOffers.HomeRouter> home = new ArrayList<>();
-        for (JsonNode one : from) {
-            String host = one.path("host").asText();
-            int priority = one.path("priority").asInt();
-            if (home.size() < MOST && HostName.isValid(host) && canBe(priority)) {
-                home.add(new NodeOffers.HomeRouter(host, priority));
-            }
-        }
-        return home;
-    }
-
-    private static boolean canBe(int priority) {
-        return Math.abs((long) priority) <= HIGHEST_PRIORITY;
+    private static NodeOffers.HomeRouter home(JsonNode from) {
+        return new NodeOffers.HomeRouter(
+                from.path("host").asText(),
+                from.path("priority").asInt(),
+                from.path("rule").asText(),
+                Stream.of(EdgeScheme.values())
+                        .filter(scheme -> !from.has("schemes")
+                                || texts(from.path("schemes")).contains(scheme.word()))
+                        .collect(Collectors.toSet()));
     }
 
     private static EntryPoints entryPoints(JsonNode from) {
@@ -114,47 +106,7 @@ public final class OffersJson {
     }
 
     private static Optional<String> name(JsonNode text) {
-        return Optional.of(text.asText()).filter(name -> name.matches(PRINTABLE));
-    }
-
-    private static Optional<OfferedRoute> route(JsonNode from) {
-        try {
-            OfferedRoute route = new OfferedRoute(
-                    from.path("router").asText(),
-                    from.path("service").asText(),
-                    from.path("port").asInt(),
-                    from.path("rule").asText(),
-                    from.path("host").asText(),
-                    from.path("whole").asBoolean(),
-                    from.path("path").asText("/"),
-                    from.path("priority").asInt(),
-                    from.path("secure").asBoolean(),
-                    from.path("plain").asBoolean(),
-                    from.path("login").asBoolean(),
-                    texts(from.path("allowed")),
-                    from.path("http2").asBoolean(),
-                    from.path("sticky").asBoolean(),
-                    Instant.parse(from.path("since").asText()),
-                    from.has("gone")
-                            ? Optional.of(Instant.parse(from.path("gone").asText()))
-                            : Optional.empty());
-            return Optional.of(route).filter(OffersJson::canBe);
-        } catch (IllegalArgumentException | DateTimeException nonsense) {
-            return Optional.empty();
-        }
-    }
-
-    /** Whether it may stand in a proxy's configuration, and is for its host alone. */
-    static boolean canBe(OfferedRoute route) {
-        return route.rule().matches(PRINTABLE)
-                && Rule.fault(route.rule(), Protocol.HTTP).isEmpty()
-                && route.router().matches(PRINTABLE)
-                && OfferRules.isFull(route.host())
-                && Rule.asWritten(route.rule()).isRestrictedTo(route.host())
-                && canBe(route.priority())
-                && route.path().matches("/[\\x21-\\x7e]{0,1000}")
-                && route.allowed().stream()
-                        .allMatch(range -> AddressRange.parse(range).isPresent());
+        return Optional.of(text.asText()).filter(OfferLimits::isName);
     }
 
     private static Optional<URI> url(JsonNode text) {
@@ -169,9 +121,7 @@ public final class OffersJson {
         }
     }
 
-    private static List<String> texts(JsonNode list) {
-        List<String> texts = new ArrayList<>();
-        list.forEach(one -> texts.add(one.asText()));
-        return texts;
+    static List<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonNode::asText).toList();
     }
 }

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.discovery;
 
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.List;
@@ -7,20 +8,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
-/** Judges each configuration of this node's Traefik, and keeps what this node offers to the others. One thread calls {@link #take}. */
+/** Judges each configuration of this node's Traefik, and keeps what this node offers to the others. */
 final class OwnOffers {
+    private final Supplier<Map<String, List<InetAddress>>> resolved;
     private final Runnable changed;
     private final InstantSource clock;
     private volatile Seen seen;
     private volatile Optional<EdgeAdvice> advice = Optional.empty();
     private Optional<Judgement> last = Optional.empty();
     private OfferHistory history;
+    private volatile Map<String, List<InetAddress>> judgedBy = Map.of();
+    private volatile Runnable again = () -> {};
 
     /**
      * The result of the last configuration that was judged.
@@ -37,9 +42,15 @@ final class OwnOffers {
     /**
      * Starts with what an earlier process offered.
      *
+     * @param resolved the addresses of the nodes that are given by name
      * @param changed is run when the offers have changed
      */
-    OwnOffers(Optional<NodeOffers> known, Runnable changed, InstantSource clock) {
+    OwnOffers(
+            Optional<NodeOffers> known,
+            Supplier<Map<String, List<InetAddress>>> resolved,
+            Runnable changed,
+            InstantSource clock) {
+        this.resolved = resolved;
         this.changed = changed;
         this.clock = clock;
         this.seen = new Seen(known, List.of(), Map.of());
@@ -61,23 +72,35 @@ final class OwnOffers {
      * @param url where the other nodes reach this Traefik
      * @param tlsChallenge tells whether a certificate resolver uses TLS-ALPN-01; may ask Traefik
      */
-    void take(TraefikConfig traefik, URI url, Configuration now, BooleanSupplier tlsChallenge) {
+    synchronized void take(TraefikConfig traefik, URI url, Configuration now, BooleanSupplier tlsChallenge) {
+        judgedBy = resolved.get();
+        again = () -> take(
+                traefik, url, now, () -> advice.filter(EdgeAdvice::tlsChallenge).isPresent());
         Registry registry = now.registry();
         NodeEdge edge = NodeEdge.find(url, now.settings().traefik(), traefik.entryPoints());
-        OfferRules.Judged judged = judge(
-                traefik,
-                edge,
-                new OfferRules(registry.nameOf(now.settings().node()), registry.discovery(), NodeAddresses.of(now)));
+        OfferRules rules = new OfferRules(
+                registry.nameOf(now.settings().node()),
+                registry.discovery(),
+                NodeAddresses.of(now.settings(), registry, judgedBy));
+        OfferRules.Judged judged = judge(traefik, edge, rules);
         Set<String> providers =
                 traefik.http().routers().values().stream().map(Router::provider).collect(Collectors.toSet());
         history = history.seen(judged.offered(), providers, clock.instant()).without(judged.kept());
         EdgeSettings settings = EdgeSettings.read(traefik, edge.names());
-        publish(new Seen(Optional.of(offers(edge, judged, settings)), judged.home(), judged.containers()));
+        EdgeFacts facts = OwnEdgeFacts.of(now.settings(), traefik, edge, rules, judged.widePriorities());
+        publish(new Seen(Optional.of(offers(edge, judged, settings, facts)), judged.home(), judged.containers()));
         advice = Optional.of(new EdgeAdvice(
                 settings,
                 !settings.resolvers().isEmpty() && tlsChallenge.getAsBoolean(),
                 edge.names().certified()
                         || now.settings().traefik().certificateResolver().isPresent()));
+    }
+
+    /** Judges the last configuration anew if the nodes' names have other addresses by now. */
+    void followNames() {
+        if (!resolved.get().equals(judgedBy)) {
+            again.run();
+        }
     }
 
     private OfferRules.Judged judge(TraefikConfig traefik, NodeEdge edge, OfferRules rules) {
@@ -90,7 +113,7 @@ final class OwnOffers {
         return judged;
     }
 
-    private NodeOffers offers(NodeEdge edge, OfferRules.Judged judged, EdgeSettings settings) {
+    private NodeOffers offers(NodeEdge edge, OfferRules.Judged judged, EdgeSettings settings, EdgeFacts facts) {
         return new NodeOffers(
                 edge.url(),
                 edge.plainUrl(),
@@ -98,10 +121,11 @@ final class OwnOffers {
                 history.routes(),
                 List.copyOf(judged.closed()),
                 judged.home().stream()
-                        .flatMap(one ->
-                                one.hosts().stream().map(host -> new NodeOffers.HomeRouter(host, one.priority())))
+                        .flatMap(one -> one.atDoors().stream())
+                        .filter(OfferLimits::canBe)
                         .toList(),
-                settings.readTimeout());
+                settings.readTimeout(),
+                Optional.of(facts));
     }
 
     private void publish(Seen next) {

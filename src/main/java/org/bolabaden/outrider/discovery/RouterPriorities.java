@@ -3,106 +3,130 @@ package org.bolabaden.outrider.discovery;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.registry.DiscoveredRoute;
+import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.RouteLeg;
 
 /**
- * Where a node's routers that send requests to other nodes stand among those of its labels. Pure.
+ * Where this node's routers for other nodes' routes stand among its labels, for one host at one entry point. Pure.
  *
- * <p>They stand below the labels, so that a node with a container serves by it, and above them while that container is sick,
- * drained or away. Either way no other route of the host loses a request to them.
+ * <p>They stand just below the label that they stand in for, so that a node with the container serves by it. They stand just above this
+ * node's own label while its container is sick, drained or away. Either way the routes of a host keep the order that they have on one
+ * host.
  *
- * @param self this node
- * @param labels what it offers to the others
- * @param home what it has for itself
+ * @param labels this node's own routes for the host
+ * @param home this node's routers for the host that stay at home
+ * @param others rule and priority of all routers that may take the host, on any node
  */
-record RouterPriorities(NodeName self, List<OfferedRoute> labels, List<NodeOffers.HomeRouter> home) {
-    // The priority of the router for hosts that nobody serves.
-    private static final int LAST = 1;
+record RouterPriorities(
+        NodeName self,
+        EdgeScheme scheme,
+        List<OfferedRoute> labels,
+        List<NodeOffers.HomeRouter> home,
+        List<Ranked> others) {
+    /** The priority of the router for hosts that no node serves. */
+    static final int LAST = 1;
 
-    /** On a node that says that of its Traefik; empty: nothing yet. */
-    static RouterPriorities on(NodeName self, Optional<NodeOffers> own) {
-        return new RouterPriorities(
-                self,
-                own.map(NodeOffers::routes).orElse(List.of()),
-                own.map(NodeOffers::home).orElse(List.of()));
+    /** A router's rule, empty where it names no host, and its priority. */
+    record Ranked(String rule, int priority) {}
+
+    /** Of one host, by what the nodes offer for it. */
+    static RouterPriorities of(NodeName self, EdgeScheme scheme, HostOffers host) {
+        List<OfferedRoute> labels = host.routesOf(self).stream()
+                .filter(route -> route.leg(scheme).isPresent())
+                .toList();
+        List<NodeOffers.HomeRouter> home = host.homeOf(self).stream()
+                .filter(router -> router.schemes().contains(scheme))
+                .toList();
+        List<Ranked> others = Stream.of(
+                        host.allRoutes()
+                                .flatMap(route ->
+                                        route
+                                                .leg(scheme)
+                                                .map(leg -> new Ranked(route.rule(), leg.priority()))
+                                                .stream()),
+                        host.allHome()
+                                .filter(router -> router.schemes().contains(scheme))
+                                .map(router -> new Ranked(router.rule(), router.priority())),
+                        host.widePriorities().stream().map(priority -> new Ranked("", priority)))
+                .flatMap(Function.identity())
+                .toList();
+        return new RouterPriorities(self, scheme, labels, home, others);
     }
 
-    /** The same, for the routes of that host alone. */
-    RouterPriorities at(String host) {
-        return new RouterPriorities(
-                self,
-                labels.stream().filter(label -> label.host().equals(host)).toList(),
-                home.stream().filter(router -> router.host().equals(host)).toList());
-    }
-
-    /** Below every label's. A node that has none still comes before its own router for hosts that nobody serves. */
+    /** Below every label of that route. */
     int below(SharedRoute shared) {
-        boolean here = shared.owners().containsKey(self)
-                || shared.apart().containsKey(self)
-                || atHome(shared).findAny().isPresent();
-        int lowest = IntStream.concat(
-                        Stream.concat(shared.owners().values().stream(), shared.apart().values().stream())
-                                .mapToInt(OfferedRoute::priority),
-                        atHome(shared))
-                .min()
-                .orElse(0);
-        return here ? unlessZero(lowest - 1, -1) : Math.max(LAST + 1, lowest - 1);
+        String rule = shared.route().rule();
+        int[] atHome = home.stream()
+                .filter(router -> router.rule().isEmpty() || router.rule().equals(rule))
+                .mapToInt(NodeOffers.HomeRouter::priority)
+                .toArray();
+        IntStream claimed = Stream.concat(shared.owners().values().stream(), shared.apart().values().stream())
+                .flatMap(route -> route.leg(scheme).stream())
+                .mapToInt(OfferedLeg::priority);
+        int lowest = IntStream.concat(claimed, IntStream.of(atHome)).min().orElse(0);
+        boolean here = shared.owners().containsKey(self) || shared.apart().containsKey(self) || atHome.length > 0;
+        return here ? unlessZero(lowest - 1, -1) : standingIn(rule, lowest);
+    }
+
+    /** For a label that this node does not have: one below it, unless another route may need that place, and above the router for no host. */
+    int standingIn(String rule, int priority) {
+        boolean taken = others.stream()
+                .anyMatch(other -> other.priority() < priority
+                        && other.priority() >= priority - 2
+                        && !other.rule().equals(rule));
+        return Math.max(LAST + 1, taken ? priority : priority - 1);
     }
 
     /**
      * Just above this node's own label, or the one that it had lately: a container that comes back shall be checked first.
      *
-     * @param all what the nodes share, this one among it
-     * @return empty: it has none, or another router for the host stands right there
+     * @return empty where this node has no such label, or another router stands right there
      */
-    OptionalInt above(SharedRoute shared, List<SharedRoute> all) {
-        return labels.stream()
-                .filter(label -> label.isUnderSameRule(shared.route())
-                        && !shared.apart().containsKey(self)
+    OptionalInt above(SharedRoute shared) {
+        return own(shared)
+                .filter(label -> !shared.apart().containsKey(self)
                         && (shared.owners().containsKey(self) || label.isOfTheSame(shared.route())))
-                .findFirst()
-                .map(label -> above(label, shared, all))
+                .flatMap(label -> label.leg(scheme))
+                .filter(leg -> others.stream()
+                        .filter(other -> !other.rule().equals(shared.route().rule()))
+                        .noneMatch(other -> other.priority() > leg.priority()
+                                && other.priority() <= unlessZero(leg.priority() + 1, 1)))
+                .map(leg -> unlessZero(leg.priority() + 1, 1))
+                .map(OptionalInt::of)
                 .orElse(OptionalInt.empty());
     }
 
-    private OptionalInt above(OfferedRoute own, SharedRoute shared, List<SharedRoute> all) {
-        int above = unlessZero(own.priority() + 1, 1);
-        IntStream others = all.stream()
-                .filter(other -> !other.name().equals(shared.name())
-                        && other.route().host().equals(own.host()))
-                .flatMapToInt(this::here);
-        boolean taken = IntStream.concat(others, atHome(shared))
-                .anyMatch(priority -> priority > own.priority() && priority <= above);
-        return taken ? OptionalInt.empty() : OptionalInt.of(above);
+    /** The router above this node's own label, where that label cares for the visitor's address. */
+    Optional<RouteLeg.Guard> guard(SharedRoute shared) {
+        return own(shared)
+                .flatMap(label -> label.leg(scheme))
+                .filter(leg -> leg.needs().terms().matter())
+                .map(leg -> {
+                    int priority = unlessZero(leg.highest() + 1, 1);
+                    List<String> except = others.stream()
+                            .filter(other -> other.priority() > leg.priority() && other.priority() <= priority)
+                            .map(Ranked::rule)
+                            .filter(rule -> !rule.isEmpty()
+                                    && !rule.equals(shared.route().rule()))
+                            .filter(rule -> home.stream()
+                                    .noneMatch(router -> router.rule().equals(rule)))
+                            .distinct()
+                            .toList();
+                    return new RouteLeg.Guard(priority, leg.needs().terms(), except);
+                });
     }
 
-    /** What this node's own label lets in, if it has a list of addresses, and a place above it. */
-    Optional<DiscoveredRoute.Guard> guard(SharedRoute shared) {
+    private Optional<OfferedRoute> own(SharedRoute shared) {
         return labels.stream()
-                .filter(label -> label.isUnderSameRule(shared.route())
-                        && !label.allowed().isEmpty())
-                .findFirst()
-                .map(label -> new DiscoveredRoute.Guard(unlessZero(label.priority() + 1, 1), label.allowed()));
+                .filter(label -> label.isUnderSameRule(shared.route()))
+                .findFirst();
     }
 
-    /** The priorities that a route may have on this node: its label's, and that of our routers for it. */
-    private IntStream here(SharedRoute route) {
-        IntStream own = Stream.of(route.owners(), route.apart())
-                .flatMap(nodes -> Optional.ofNullable(nodes.get(self)).stream())
-                .mapToInt(OfferedRoute::priority);
-        return IntStream.concat(own, IntStream.of(below(route)));
-    }
-
-    private IntStream atHome(SharedRoute shared) {
-        return home.stream()
-                .filter(router -> router.host().equals(shared.route().host()))
-                .mapToInt(NodeOffers.HomeRouter::priority);
-    }
-
-    /** 0 is Traefik's "by the length of the rule". */
+    /** Traefik takes 0 for "by the length of the rule". */
     private static int unlessZero(int priority, int other) {
         return priority == 0 ? other : priority;
     }

@@ -130,8 +130,10 @@ public final class ContainerStage implements Stage {
                         new DiscoveryRules(
                                 Stream.concat(own.discovery().names().stream(), latest.withheld().stream())
                                         .toList(),
+                                own.discovery().harmless(),
                                 own.discovery().schedule(),
-                                own.discovery().hosts()));
+                                own.discovery().hosts()),
+                        own.forwarding());
         NodeName self = own.nameOf(now.settings().node());
         Registry all = new ContainerServices(withheld, self, latest.known().ports())
                 .with(latest.known().services());

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.haproxy;
 
 import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.HopNames;
 
 /**
  * The backends that {@code builtin:haproxy-http} renders beside a service's own. No service can have their names, since
@@ -27,6 +28,7 @@ final class DerivedBackends {
     /** Whether it stands beside another backend, and so for no service of its own. */
     static boolean isOne(String backend) {
         return backend.equals("outrider:nobody")
+                || HopNames.isOne(backend)
                 || Stream.of(EDGE, EDGES, LOCAL, ":rate", ":tls").anyMatch(backend::endsWith);
     }
 }

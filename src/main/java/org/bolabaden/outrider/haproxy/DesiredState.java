@@ -22,6 +22,7 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Check;
+import org.bolabaden.outrider.registry.HopNames;
 import org.bolabaden.outrider.registry.Weight;
 import org.jspecify.annotations.Nullable;
 
@@ -101,8 +102,7 @@ record DesiredState(List<Pool> pools) {
             Plan plan, ServerMapping binding, ActualState actual, Predicate<ServerRef> backups, ProxyChecks checks) {
         Translation translation =
                 new Translation(binding, actual, backups, checks, binding.surplus(actual), actual.backends());
-        return new DesiredState(translation
-                .pools(plan)
+        return new DesiredState(Stream.concat(translation.pools(plan), HopBackends.pools(plan, actual))
                 .map(pool -> LastServers.kept(pool, actual))
                 .toList());
     }
@@ -129,6 +129,7 @@ record DesiredState(List<Pool> pools) {
                     .filter(service -> !service.servers().isEmpty())
                     .flatMap(service -> Stream.ofNullable(
                                     binding.backends().get(service.service().name()))
+                            .filter(backend -> !HopNames.isOne(backend))
                             .flatMap(backend -> Stream.concat(
                                     Stream.of(pool(service, backend)),
                                     localPool(service, DerivedBackends.local(backend)).stream())));

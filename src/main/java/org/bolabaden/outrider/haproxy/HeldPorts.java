@@ -37,7 +37,16 @@ final class HeldPorts {
             }
         }
         tell(model, held);
-        return held.isEmpty() ? model : TemplateModel.notBinding(model, held);
+        TemplateModel bound = held.isEmpty() ? model : TemplateModel.notBinding(model, held);
+        return canBindHop(model, haproxys) ? bound : TemplateModel.withoutHop(bound);
+    }
+
+    /** Discovery finds the listener missing, says so, and stays with the hop by headers. */
+    private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxys) {
+        return model.hop().bind().isEmpty()
+                || BindAddress.parse("bind " + model.hop().bind()).stream()
+                        .allMatch(bind ->
+                                haproxys.contains(bind) || BindCheck.fault(bind).isEmpty());
     }
 
     private static boolean isHeld(

@@ -24,7 +24,7 @@ public final class RuntimeAddresses {
     public static Plan complete(Plan plan, ActualState actual) {
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>();
         plan.services().forEach((name, service) -> services.put(name, complete(service, actual)));
-        return new Plan(plan.sequence(), services);
+        return new Plan(plan.sequence(), services, plan.forwarding());
     }
 
     private static ServicePlan complete(ServicePlan service, ActualState actual) {

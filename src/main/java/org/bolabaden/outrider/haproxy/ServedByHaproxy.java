@@ -14,6 +14,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.HopNames;
 import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,10 @@ record ServedByHaproxy(
     @Override
     public Served served(ServicePlan service) {
         String backend = binding.backends().get(service.service().name());
+        if (backend != null && HopNames.isOne(backend)) {
+            // Traefik decides between the local container and the hop, and HAProxy sees only the hop.
+            return Served.AS_PLANNED;
+        }
         boolean neverMet = actual.isEmpty() && binding.equals(ServerMapping.NONE);
         if (backend == null && !(alone && (neverMet || service.service().section() == Section.TCP))) {
             return Served.AS_PLANNED;

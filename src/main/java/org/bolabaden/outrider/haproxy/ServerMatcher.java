@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.HopNames;
 import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
@@ -86,8 +87,10 @@ final class ServerMatcher {
     }
 
     private ServerMapping bind() {
+        bindBackends(HopBackends::names);
         bindBackends(service -> Stream.of(service.name().value()));
-        bindBackends(service -> Stream.ofNullable(previous.backends().get(service.name())));
+        bindBackends(service ->
+                Stream.ofNullable(previous.backends().get(service.name())).filter(name -> !HopNames.isOne(name)));
         if (backends.size() < services.size()) {
             Map<String, List<String>> undressed = new HashMap<>();
             present.keySet().forEach(name -> meanings(name).forEach(meaning -> add(undressed, meaning, name)));
@@ -96,7 +99,9 @@ final class ServerMatcher {
         }
         for (Service service : services) {
             String backend = backends.get(service.name());
-            if (backend != null) {
+            if (backend != null && HopNames.isOne(backend)) {
+                bindServers(service.backends(), owner -> Stream.of(HopBackends.server(backend, owner)));
+            } else if (backend != null) {
                 bindServers(
                         DerivedBackends.edge(backend),
                         service.backends().stream()

@@ -141,7 +141,7 @@ public final class Planner {
                 .ifPresent(again::add);
         circumstances.drains().nextEnd(circumstances.now()).ifPresent(again::add);
         return new PlanResult(
-                new Plan(sequence, services),
+                new Plan(sequence, services, circumstances.registry().forwarding()),
                 new PlanCarryOver(latency, panic, drained, undrained),
                 again.build().min(Comparator.naturalOrder()));
     }

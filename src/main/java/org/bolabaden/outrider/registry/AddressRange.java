@@ -33,6 +33,13 @@ public record AddressRange(InetAddress first, int bits) {
         return ranges.stream().flatMap(range -> parse(range).stream()).anyMatch(range -> range.has(address));
     }
 
+    /** Whether one of the written ranges has all addresses of this one. */
+    public boolean isWithin(List<String> ranges) {
+        return ranges.stream()
+                .flatMap(range -> parse(range).stream())
+                .anyMatch(range -> range.bits <= bits && range.has(first));
+    }
+
     /** Whether that address is one of them. */
     boolean has(InetAddress address) {
         byte[] one = first.getAddress();

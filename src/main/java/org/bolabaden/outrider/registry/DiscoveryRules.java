@@ -9,22 +9,25 @@ import java.util.Map;
  *
  * @param names patterns of host names, with {@code *} for any text; one that begins with {@code !} is each node's own.
  *     Without one that takes names, all others are taken
+ * @param harmless middlewares that the user has declared to let in the same visitors whatever address they see
  * @param schedule when they are checked
  * @param hosts how some of them are served, by name in small letters
  */
-public record DiscoveryRules(List<String> names, Check.Schedule schedule, Map<String, ServedHost> hosts) {
+public record DiscoveryRules(
+        List<String> names, List<String> harmless, Check.Schedule schedule, Map<String, ServedHost> hosts) {
     /** All names, checked as a node does that nobody told anything. */
     public static final DiscoveryRules ALL =
             new DiscoveryRules(List.of(), NodeSettings.HealthChecks.DEFAULT.schedule());
 
     public DiscoveryRules {
         names = List.copyOf(names);
+        harmless = List.copyOf(harmless);
         hosts = Map.copyOf(hosts);
     }
 
     /** Without anything about a single one. */
     public DiscoveryRules(List<String> names, Check.Schedule schedule) {
-        this(names, schedule, Map.of());
+        this(names, List.of(), schedule, Map.of());
     }
 
     /** How that one is served. */
@@ -38,6 +41,16 @@ public record DiscoveryRules(List<String> names, Check.Schedule schedule, Map<St
         return !refused
                 && (names.stream().allMatch(DiscoveryRules::isExcluded)
                         || names.stream().anyMatch(name -> matches(name, host)));
+    }
+
+    /** Whether the user has listed that host, by its name or by a pattern that is more than a star. */
+    public boolean lists(String host) {
+        return names.stream().anyMatch(name -> !name.equals("*") && matches(name, host));
+    }
+
+    /** Whether the user has declared that middleware harmless, with its provider or without. */
+    public boolean isHarmless(String middleware) {
+        return harmless.contains(middleware) || harmless.contains(middleware.replaceFirst("@[^@]*$", ""));
     }
 
     private static boolean isExcluded(String name) {

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.registry;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,29 +21,30 @@ public final class EdgeBackend {
     private EdgeBackend() {}
 
     /**
-     * What its Traefik is asked for.
+     * What the node's Traefik is asked for.
      *
      * @param host the name that visitors ask for
-     * @param path one that the service takes
-     * @param allowed the addresses that it lets in; empty: all
+     * @param path one that the service takes; empty: its rule asks for more than a check can offer, such as an address
+     * @param terms what the service asks of requests that come from other nodes
      * @param login whether an answer may come from a login
      * @param check what services.yaml asks of it; empty: nothing
      */
     public record Asked(
             ServiceName service,
             String host,
-            String path,
-            List<String> allowed,
+            Optional<String> path,
+            AddressTerms terms,
             boolean login,
             Optional<Check.Http> check) {
-        public Asked {
-            allowed = List.copyOf(allowed);
-        }
 
         private Map<String, String> headers() {
-            return allowed.isEmpty()
-                    ? Map.of(Hops.HEADER, Hops.LAST)
-                    : Map.of(Hops.HEADER, Hops.LAST, Hops.LIST, Hops.list(allowed));
+            Map<String, String> headers = new LinkedHashMap<>();
+            headers.put(Hops.HEADER, Hops.LAST);
+            headers.put(Hops.FOR, host);
+            if (terms.matter()) {
+                headers.put(Hops.LIST, terms.ticket());
+            }
+            return headers;
         }
     }
 
@@ -65,7 +67,9 @@ public final class EdgeBackend {
                 Weight.DEFAULT,
                 Optional.of(edge),
                 new UpstreamTls(ca, Optional.of(asked.host())),
-                check(asked, schedule));
+                asked.path().isPresent() || asked.check().isPresent()
+                        ? check(asked, schedule)
+                        : connection(edge, schedule));
     }
 
     /**
@@ -85,8 +89,15 @@ public final class EdgeBackend {
                 new Check.Several(new Check.Common(schedule), Check.Several.Mode.ALL, List.of(edge.check(), itself)));
     }
 
+    /** A request would miss the route and find the container absent. So only the way to its node is checked. */
+    private static Check connection(URI edge, Check.Schedule schedule) {
+        return "https".equals(edge.getScheme())
+                ? new Check.Tls(new Check.Common(schedule), Duration.ZERO, Optional.empty())
+                : new Check.Tcp(schedule);
+    }
+
     private static Check check(Asked asked, Check.Schedule schedule) {
-        // One that says nothing of the answer says when to ask.
+        // A written check that expects nothing of the answer only sets the schedule.
         Optional<Check.Http> own =
                 asked.check().filter(check -> !check.expect().status().equals(StatusRanges.ANY_ANSWER));
         Map<String, String> headers =
@@ -96,7 +107,7 @@ public final class EdgeBackend {
                 new Check.Common(asked.check().map(Check::schedule).orElse(schedule)),
                 new Check.Http.Request(
                         own.map(check -> check.request().method()).orElse("GET"),
-                        own.map(check -> check.request().path()).orElse(asked.path()),
+                        own.map(check -> check.request().path()).or(asked::path).orElse("/"),
                         Optional.of(asked.host()),
                         headers,
                         own.map(check -> check.request().followRedirects()).orElse(false)),

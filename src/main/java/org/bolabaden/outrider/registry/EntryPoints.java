@@ -14,6 +14,11 @@ public record EntryPoints(Optional<String> secure, Optional<String> plain, boole
     /** Of a Traefik that nothing is known of. */
     public static final EntryPoints UNKNOWN = new EntryPoints(Optional.empty(), Optional.empty(), false, false);
 
+    /** The name of the entry point for that scheme. */
+    public Optional<String> of(EdgeScheme scheme) {
+        return scheme == EdgeScheme.HTTPS ? secure : plain;
+    }
+
     public boolean isKnown() {
         return secure.isPresent() || plain.isPresent();
     }

@@ -3,28 +3,42 @@ package org.bolabaden.outrider.registry;
 import java.util.List;
 
 /**
- * How many nodes a request has come through that had no container for it. A node sends it on with one hop more, and one that
- * has two is sent nowhere else: so no request passes more than three nodes, whatever these believe of each other.
+ * The request headers by which a node tells the next one how a request has come.
+ *
+ * <p>A node without the container passes a request on with one hop more, and passes on none that has made two. So no request passes
+ * more than three nodes, whatever the nodes believe of each other.
  */
 public final class Hops {
-    /** The header that counts them. */
+    /** The header that counts the hops. */
     public static final String HEADER = "X-Outrider-Hop";
 
-    /** What a request gets that has made all its hops, at a node without a container for it. */
+    /**
+     * The header that names the host for which the hops were counted. forwardAuth copies all headers into its own request, which is for
+     * another host and has made no hop yet. Without this header the count holds for every host.
+     */
+    public static final String FOR = "X-Outrider-For";
+
+    /** The status for a request that has made all its hops, at a node without a container for it. */
     public static final int ABSENT = 418;
 
-    /** The last one: a check says that it has made it, and so asks that node alone. */
+    /** The count of the last hop. A check sends it, and so asks one node alone. */
     public static final String LAST = "2";
 
     /**
-     * The header that names the list of addresses by which the visitor's node let him in, since the owner's sees that node in his
-     * place. A node whose file is older than the owner's list does not name it, and gets nothing.
+     * The header that says how the visitor's address was taken care of: {@link #OF_VISITOR}, {@link #OF_NODE}, or the address list that
+     * the visitor's node has applied. Every release overwrites it at the first node, so a visitor cannot forge it.
      */
     public static final String LIST = "X-Outrider-List";
 
+    /** In {@link #LIST}: the connection has the visitor's address by the PROXY protocol, and that is not the address of a node. */
+    public static final String OF_VISITOR = "visitor";
+
+    /** In {@link #LIST}: a node itself asks, so the owner is right to see a node's address. */
+    public static final String OF_NODE = "node";
+
     private Hops() {}
 
-    /** The value of that header. */
+    /** The value of {@link #LIST} after these address ranges were applied. */
     public static String list(List<String> allowed) {
         return String.join(",", allowed);
     }

@@ -15,13 +15,15 @@ import java.util.Optional;
  * @param services by name, in the file's order, {@code http} before {@code tcp}
  * @param allowShrink whether the file itself says that losing most of what it listed is meant
  * @param discovery what the files say of services that containers' labels bring
+ * @param forwarding what this node's proxies need for discovered routes; no part of the files
  */
 public record Registry(
         String version,
         Map<NodeName, Node> nodes,
         Map<ServiceName, Service> services,
         boolean allowShrink,
-        DiscoveryRules discovery) {
+        DiscoveryRules discovery,
+        Forwarding forwarding) {
     /** What is known before the first file was read. */
     public static final Registry EMPTY = new Registry("none", Map.of(), Map.of(), false);
 
@@ -33,7 +35,7 @@ public record Registry(
     /** One whose files say nothing of services that labels bring. */
     public Registry(
             String version, Map<NodeName, Node> nodes, Map<ServiceName, Service> services, boolean allowShrink) {
-        this(version, nodes, services, allowShrink, DiscoveryRules.ALL);
+        this(version, nodes, services, allowShrink, DiscoveryRules.ALL, Forwarding.NONE);
     }
 
     /**
@@ -42,7 +44,12 @@ public record Registry(
      * @param mark tells what came from elsewhere, and is part of the version
      */
     public Registry with(Map<ServiceName, Service> all, String mark) {
-        return new Registry(version + "+" + mark, nodes, all, allowShrink, discovery);
+        return new Registry(version + "+" + mark, nodes, all, allowShrink, discovery, forwarding);
+    }
+
+    /** The same with what this node's proxies need for discovered routes. */
+    public Registry with(Forwarding other) {
+        return new Registry(version, nodes, services, allowShrink, discovery, other);
     }
 
     /** Whether it has services that the files do not name. */

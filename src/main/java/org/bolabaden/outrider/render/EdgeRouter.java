@@ -3,110 +3,133 @@ package org.bolabaden.outrider.render;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import org.bolabaden.outrider.registry.Hops;
+import org.bolabaden.outrider.registry.RouteLeg;
 
 /**
- * Requests for a name that containers' labels gave to other nodes: how this node's Traefik sends them on to theirs. At one of
- * its entry points it has three routers for them, by how many nodes a request has come through.
+ * How this node's Traefik passes on the requests of a discovered route, at one entry point. There are three routers for it, by the number
+ * of hops that a request has made, and a fourth where this node's own label cares for the visitor's address.
  *
- * @param name of the service; of the second one for a service, over plain HTTP, {@code :http} is behind it
- * @param rule which requests they are: free text, quote it
- * @param priority of the two that send requests on: below every label, or above this node's own while its container is sick,
+ * <p>The built-in template takes their rules from {@link #rules}. {@link #first}, {@link #second}, {@link #last} and {@link #unlisted} are
+ * for users' copies of its earlier form, whose middlewares do not name the host of a hop.
+ *
+ * @param name of the service; with {@code :http} behind it for the plain routers of a service that has HTTPS too
+ * @param priority of the two routers that pass requests on: below every label, or above this node's own while its container is sick,
  *     drained or away
- * @param lowest of the one that sends nothing on: below every label
- * @param entryPoint where they arrive; empty: at all
+ * @param lowest of the router that passes nothing on: below every label
+ * @param entryPoint where the requests arrive; empty: at all entry points
  * @param tls whether the routers have to ask for TLS
- * @param serverName the name to ask the other nodes for by TLS; empty: they are asked over plain HTTP
- * @param ca the authorities of the nodes' certificates; empty: the system's
- * @param allowed the addresses that are let in, as CIDR; empty: all
- * @param guard priority of the router for visitors whose node does not know the list of addresses that this node's label has; 0: it
- *     has none
- * @param guarded that list
+ * @param options the name of their TLS options; empty: the default
+ * @param serverName the name to ask the other nodes for by TLS; empty: Traefik sends the requests on without TLS
+ * @param ca the file with the authorities of the nodes' certificates; empty: the system's
+ * @param to what HAProxy is asked for on the PROXY hop; empty: the hop is by headers
  * @param http2 whether it is HTTP/2 all the way
  * @param balance how requests are spread: {@code leastconn}, for example
- * @param sticky whether a visitor stays with one node
- * @param places who is asked; nobody: all who had it say that they have it no longer
+ * @param sticky whether Traefik keeps a visitor with one node
+ * @param places where Traefik sends the requests; empty: no other node has the container
  */
 @RegisterForReflection(ignoreNested = false)
 public record EdgeRouter(
         String name,
-        String rule,
+        HopRules rules,
         int priority,
         int lowest,
         String entryPoint,
         boolean tls,
+        String options,
         String serverName,
         String ca,
-        List<String> allowed,
-        int guard,
-        List<String> guarded,
+        String to,
         boolean http2,
         String balance,
         boolean sticky,
         List<Place> places) {
-    private static final String FIRST = "Header(`" + Hops.HEADER + "`, `1`)";
-    private static final String SECOND = "Header(`" + Hops.HEADER + "`, `" + Hops.LAST + "`)";
 
     public EdgeRouter {
-        allowed = List.copyOf(allowed);
-        guarded = List.copyOf(guarded);
         places = List.copyOf(places);
     }
 
+    /** Another node's Traefik, or this node's HAProxy, and its share. */
+    public record Place(String url, int weight) {}
+
     /** The same way for other requests. */
-    EdgeRouter as(String otherName, String otherRule, String asked) {
+    EdgeRouter as(String otherName, String otherRule, List<String> hosts, String asked) {
+        HopRules other = new HopRules(otherRule, hosts, rules.terms(), rules.guard(), rules.peers());
         return new EdgeRouter(
                 otherName,
-                otherRule,
+                other,
                 priority,
                 lowest,
                 entryPoint,
                 tls,
+                options,
                 asked,
                 ca,
-                allowed,
-                guard,
-                guarded,
+                to,
                 http2,
                 balance,
                 sticky,
                 places);
     }
 
-    /** Another node's Traefik, and its share. */
-    public record Place(String url, int weight) {}
-
-    /** The rule of requests that come from visitors, whatever they write into that header: none falls through to another router. */
-    public String first() {
-        return "(" + rule + ") && !" + FIRST + " && !" + SECOND;
+    /** Which requests are the route's: free text, quote it. */
+    public String rule() {
+        return rules.rule();
     }
 
-    /** The rule of those that another node sent here, because it believed that this one has it. */
-    public String second() {
-        return "(" + rule + ") && " + FIRST + (allowed.isEmpty() ? "" : " && " + by(allowed));
+    /** The address ranges that this node lets in, in the owner's place; empty: all. */
+    public List<String> allowed() {
+        return to.isEmpty() ? rules.terms().allowed() : List.of();
     }
 
-    /** The rule of those that go no further: they were sent on twice, or are checks, or came by a node that let in anybody. */
-    public String last() {
-        return "(" + rule + ") && "
-                + (allowed.isEmpty() ? SECOND : "(" + SECOND + " || (" + FIRST + " && !" + by(allowed) + "))");
-    }
-
-    /** The rule of those that this node's label must not get. */
-    public String unlisted() {
-        return "(" + rule + ") && (" + FIRST + " || " + SECOND + ") && !" + by(guarded);
-    }
-
-    /** What the other nodes are told of the list that holds here. */
+    /** What the next node is told of how the visitor's address was taken care of; empty: nothing. */
     public String list() {
-        return Hops.list(allowed);
+        return to.isEmpty() ? Hops.list(allowed()) : Hops.OF_VISITOR;
     }
 
-    /** The name of the cookie that keeps a visitor with one node: another path of the host has another one. */
+    /** The priority of the router that protects this node's own label; 0: there is none. */
+    public int guard() {
+        return rules.guard().map(RouteLeg.Guard::priority).orElse(0);
+    }
+
+    /** The address ranges of this node's own label. */
+    public List<String> guarded() {
+        return rules.guard().map(own -> own.terms().allowed()).orElse(List.of());
+    }
+
+    /** The name of the cookie that keeps a visitor with one node. Each route of a host has its own. */
     public String cookie() {
-        return "outrider_" + Integer.toHexString(name.hashCode());
+        return cookieOf(name);
     }
 
-    private static String by(List<String> allowed) {
-        return "Header(`" + Hops.LIST + "`, `" + Hops.list(allowed) + "`)";
+    static String cookieOf(String router) {
+        return "outrider_" + Integer.toHexString(router.hashCode());
+    }
+
+    public String first() {
+        return "(" + rule() + ") && !" + HopRules.ONCE + " && !" + HopRules.TWICE;
+    }
+
+    public String second() {
+        return "(" + rule() + ") && " + HopRules.ONCE + (allowed().isEmpty() ? "" : " && " + by(list()));
+    }
+
+    public String last() {
+        String unlisted = "(" + HopRules.TWICE + " || (" + HopRules.ONCE + " && !" + by(list()) + "))";
+        return "(" + rule() + ") && " + (allowed().isEmpty() ? HopRules.TWICE : unlisted);
+    }
+
+    public String unlisted() {
+        String ticket = rules.guard().map(own -> own.terms().ticket()).orElse("");
+        return "(" + rule() + ") && (" + HopRules.ONCE + " || " + HopRules.TWICE + ") && !" + by(ticket);
+    }
+
+    /** Leaves out the key in {@link #to}. */
+    @Override
+    public String toString() {
+        return name + " to " + places;
+    }
+
+    private static String by(String ticket) {
+        return HopRules.header(Hops.LIST, ticket);
     }
 }

@@ -2,52 +2,64 @@ package org.bolabaden.outrider.render;
 
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
-import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.DiscoveredRoute;
+import org.bolabaden.outrider.registry.Forwarding;
+import org.bolabaden.outrider.registry.HopNames;
+import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.UpstreamTls;
+import org.bolabaden.outrider.registry.RouteLeg;
+import org.bolabaden.outrider.registry.Service;
 
 /** Makes the {@link EdgeRouter}s of a plan. Pure. */
 final class EdgeRouters {
     private static final int FEW = 100;
     private static final int NAMES_IN_A_ROUTER = 50;
 
-    private EdgeRouters() {}
+    private final Forwarding forwarding;
+    private final NodeSettings.Traefik settings;
+
+    private EdgeRouters(Forwarding forwarding, NodeSettings.Traefik settings) {
+        this.forwarding = forwarding;
+        this.settings = settings;
+    }
 
     /**
-     * Those of all services that labels gave.
+     * Those of all discovered services.
      *
-     * <p>Traefik builds every router anew at each change: with three for each of a thousand names that takes it more than a second, with
-     * fifty names in a router a tenth. So where there are many, those that go the same way share their routers, and the connections that
-     * are made in the name of the first.
+     * <p>Traefik builds every router anew at each change. With three for each of a thousand names that takes it more than a second, with
+     * fifty names in a router a tenth. So where there are many names, those that go the same way share their routers, and on the hop by
+     * headers the connections that are made in the name of the first.
      */
-    static List<EdgeRouter> of(Collection<ServicePlan> services, NodeSettings.Traefik settings) {
+    static List<EdgeRouter> of(Plan plan, NodeSettings.Traefik settings) {
+        EdgeRouters maker = new EdgeRouters(plan.forwarding(), settings);
+        List<ServicePlan> discovered = plan.services().values().stream()
+                .filter(service -> service.service().route().isPresent())
+                .toList();
         // A resolver would ask for one certificate with all names of a router.
-        boolean many = settings.certificateResolver().isEmpty()
-                && services.stream()
-                                .filter(plan -> plan.service().route().isPresent())
-                                .count()
-                        > FEW;
+        boolean many = settings.certificateResolver().isEmpty() && discovered.size() > FEW;
         List<EdgeRouter> all = new ArrayList<>();
         Map<EdgeRouter, List<EdgeRouter>> alike = new LinkedHashMap<>();
-        services.forEach(plan -> plan.service()
-                .route()
-                .ifPresent(route -> of(plan, route, settings)
-                        .forEach(router -> (many && isOrdinary(plan, route)
-                                        ? alike.computeIfAbsent(router.as("", "", ""), way -> new ArrayList<>())
-                                        : all)
-                                .add(router))));
+        for (ServicePlan service : discovered) {
+            DiscoveredRoute route = service.service().route().orElseThrow();
+            route.legs()
+                    .forEach(leg -> maker.router(service, route, leg)
+                            .ifPresent(router -> (many && isOrdinary(service, route, leg)
+                                            ? alike.computeIfAbsent(
+                                                    router.as("", "", List.of(), ""), way -> new ArrayList<>())
+                                            : all)
+                                    .add(router)));
+        }
         alike.values()
                 .forEach(routers -> routers.stream()
                         .gather(Gatherers.windowFixed(NAMES_IN_A_ROUTER))
@@ -56,15 +68,23 @@ final class EdgeRouters {
         return all;
     }
 
-    /** A whole host for everybody, whose owners' certificates have passed a check. A drain is proven by the name of its router. */
-    private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route) {
-        List<ServerPlan> others = others(plan);
+    /**
+     * Whether a route may share its routers: a whole host for everybody. A drain is proven by the name of its router, and a login needs
+     * {@link Hops#FOR}, so such routes have their own.
+     */
+    private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, RouteLeg leg) {
         return route.rule().equals("Host(`" + route.host() + "`)")
-                && route.allowed().isEmpty()
-                && route.guard().isEmpty()
+                && !leg.terms().matter()
+                && leg.guard().isEmpty()
+                && !route.login()
                 && !route.sticky()
                 && !(plan.service().hasLocal() && isPassedOver(plan))
-                && (others.isEmpty() || others.stream().anyMatch(EdgeRouters::isUp))
+                && (leg.way() != RouteLeg.Way.HEADERS || hasProvenCertificates(others(plan, leg)));
+    }
+
+    /** Shared connections verify the first name alone, so each name's certificate must have passed a check. */
+    private static boolean hasProvenCertificates(List<ServerPlan> others) {
+        return (others.isEmpty() || others.stream().anyMatch(EdgeRouters::isUp))
                 && others.stream()
                         .noneMatch(server -> server.caveats().contains(Caveat.AS_IF_UP)
                                 || server.caveats().contains(Caveat.NEVER_PASSED));
@@ -77,75 +97,66 @@ final class EdgeRouters {
                 : first.as(
                         ":with:" + first.name(),
                         routers.stream().map(EdgeRouter::rule).collect(Collectors.joining(" || ")),
+                        routers.stream().map(router -> router.rules().host()).toList(),
                         first.serverName());
     }
 
-    /** Those of one service that labels gave: one for HTTPS, one for plain HTTP, as its owners have it. */
-    private static List<EdgeRouter> of(ServicePlan plan, DiscoveredRoute route, NodeSettings.Traefik settings) {
-        List<EdgeRouter> all = new ArrayList<>();
-        String name = plan.service().name().value();
-        boolean known = route.here().isKnown();
-        Optional<String> secure = route.here().secure().or(settings::httpsEntryPoint);
-        if (route.secure() && !(known && secure.isEmpty())) {
-            all.add(router(name, plan, route, secure, !route.here().certified(), Backend::url));
-        }
-        Optional<String> plain = route.here().plain().or(settings::httpEntryPoint);
-        if (route.plain() && !(known && plain.isEmpty()) && !route.here().redirects()) {
-            all.add(router(
-                    route.secure() ? name + ":http" : name,
-                    plan,
-                    route,
-                    plain,
-                    false,
-                    backend -> Optional.ofNullable(route.plainEdges().get(backend.id()))));
-        }
-        return all;
+    /** The name of the first router of a leg, and of its service in Traefik. */
+    static String name(Service service, DiscoveredRoute route, RouteLeg leg) {
+        return service.name().value() + (leg.equals(route.legs().getFirst()) ? "" : ":http");
     }
 
-    private static EdgeRouter router(
-            String name,
-            ServicePlan plan,
-            DiscoveredRoute route,
-            Optional<String> entryPoint,
-            boolean tls,
-            Function<Backend, Optional<URI>> edge) {
-        List<ServerPlan> others = others(plan);
-        List<EdgeRouter.Place> places = places(others, route, edge);
-        boolean secure = places.stream().anyMatch(place -> place.url().startsWith("https:"));
-        return new EdgeRouter(
-                name,
-                route.rule(),
-                isPassedOver(plan) && others.stream().anyMatch(EdgeRouters::isUp)
-                        ? route.above().orElse(route.priority())
-                        : route.priority(),
-                route.priority(),
-                entryPoint.orElse(""),
-                tls,
-                secure ? route.host() : "",
-                plan.service().backends().stream()
-                        .map(Backend::upstreamTls)
-                        .map(UpstreamTls::ca)
-                        .flatMap(Optional::stream)
-                        .findFirst()
-                        .map(Object::toString)
-                        .orElse(""),
-                route.allowed(),
-                route.guard().map(DiscoveredRoute.Guard::priority).orElse(0),
-                route.guard().map(DiscoveredRoute.Guard::allowed).orElse(List.of()),
-                route.http2(),
-                plan.service().balance().key(),
-                route.sticky(),
-                places);
+    private Optional<EdgeRouter> router(ServicePlan plan, DiscoveredRoute route, RouteLeg leg) {
+        List<ServerPlan> others = others(plan, leg);
+        Optional<Forwarding.Listener> listener = forwarding.listener().filter(any -> leg.way() != RouteLeg.Way.HEADERS);
+        List<EdgeRouter.Place> places = listener.map(
+                        own -> List.of(new EdgeRouter.Place(written(own.url(), route.http2()), 1)))
+                .orElseGet(() -> places(others, route, leg));
+        boolean raised = isPassedOver(plan) && others.stream().anyMatch(EdgeRouters::isUp);
+        return EdgeDoor.of(leg.scheme(), route.here(), settings)
+                .map(door -> new EdgeRouter(
+                        name(plan.service(), route, leg),
+                        new HopRules(route.rule(), List.of(route.host()), leg.terms(), leg.guard(), forwarding.peers()),
+                        raised ? leg.above().orElse(leg.priority()) : leg.priority(),
+                        leg.priority(),
+                        door.entryPoint(),
+                        door.tls() || leg.tlsOptions().isPresent(),
+                        leg.tlsOptions().orElse(""),
+                        places.stream().anyMatch(place -> place.url().startsWith("https:")) ? route.host() : "",
+                        caFile(plan.service()),
+                        listener.map(own -> request(own, plan.service(), route, leg))
+                                .orElse(""),
+                        route.http2(),
+                        plan.service().balance().key(),
+                        route.sticky() && listener.isEmpty(),
+                        places));
     }
 
-    private static List<ServerPlan> others(ServicePlan plan) {
+    /** Names the pool by the host where it can, so that routes which share their routers ask for the same. */
+    private static String request(Forwarding.Listener listener, Service service, DiscoveredRoute route, RouteLeg leg) {
+        String pool = service.name().value().equals(route.host())
+                ? HopNames.byHost(leg.scheme())
+                : HopNames.ofPool(service.name(), leg.scheme());
+        NodeName first = leg.edges().keySet().iterator().next();
+        return HopNames.request(listener.key(), HopNames.ofNode(first, leg.scheme(), route.http2()), pool);
+    }
+
+    private static String caFile(Service service) {
+        return service.backends().stream()
+                .flatMap(backend -> backend.upstreamTls().ca().stream())
+                .findFirst()
+                .map(Object::toString)
+                .orElse("");
+    }
+
+    private static List<ServerPlan> others(ServicePlan plan, RouteLeg leg) {
         return plan.servers().stream()
-                .filter(server -> !server.backend().local())
+                .filter(server -> leg.edges().containsKey(server.backend().node()))
                 .filter(server -> !server.caveats().contains(Caveat.FORBIDDEN))
                 .toList();
     }
 
-    /** Whether the container of this node shall get no visitors now, be it that there is none. */
+    /** Whether this node's container shall get no visitors now, or there is none. */
     private static boolean isPassedOver(ServicePlan plan) {
         return plan.servers().stream()
                 .filter(server -> server.backend().local())
@@ -153,24 +164,23 @@ final class EdgeRouters {
                         || server.caveats().contains(Caveat.ABSENT));
     }
 
-    /** The other nodes that may serve; when none may, those of which it is not known that they have it no longer. */
-    private static List<EdgeRouter.Place> places(
-            List<ServerPlan> others, DiscoveredRoute route, Function<Backend, Optional<URI>> edge) {
+    /** The other nodes that may serve. When none may, those that are not known to have lost the container. */
+    private static List<EdgeRouter.Place> places(List<ServerPlan> others, DiscoveredRoute route, RouteLeg leg) {
         List<ServerPlan> up = others.stream().filter(EdgeRouters::isUp).toList();
         List<ServerPlan> asked = up.isEmpty()
                 ? others.stream()
                         .filter(server -> !server.caveats().contains(Caveat.ABSENT))
                         .toList()
                 : up;
-        // In lowest terms, so that the first check of a node that is alone changes no file.
+        // In lowest terms, so that the first check of a single owner changes no file.
         int unit = up.stream().mapToInt(server -> server.weight().value()).reduce(0, EdgeRouters::commonDivisor);
         return asked.stream()
-                .flatMap(server -> edge
-                        .apply(server.backend())
-                        .map(url -> new EdgeRouter.Place(
-                                written(url, route.http2()),
-                                up.isEmpty() ? 1 : server.weight().value() / unit))
-                        .stream())
+                .map(server -> new EdgeRouter.Place(
+                        written(
+                                Objects.requireNonNull(
+                                        leg.edges().get(server.backend().node())),
+                                route.http2()),
+                        up.isEmpty() ? 1 : server.weight().value() / unit))
                 .toList();
     }
 
@@ -182,7 +192,8 @@ final class EdgeRouters {
         return server.admin() == ServerPlan.Admin.READY && server.weight().value() > 0;
     }
 
-    private static String written(URI url, boolean http2) {
+    /** The URL as Traefik's file has it. */
+    static String written(URI url, boolean http2) {
         return http2 ? url.toString().replaceFirst("^http:", "h2c:") : url.toString();
     }
 }

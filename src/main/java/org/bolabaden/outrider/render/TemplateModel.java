@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param http the services of the {@code http} section, in the registry's order
  * @param tcp the services of the {@code tcp} section, in the registry's order
  * @param edgeRouters how Traefik sends requests on for names that labels gave to other nodes
+ * @param hop what both proxies need for these names besides
  */
 @RegisterForReflection(ignoreNested = false)
 public record TemplateModel(
@@ -39,7 +40,8 @@ public record TemplateModel(
         Traefik traefik,
         List<Service> http,
         List<Service> tcp,
-        List<EdgeRouter> edgeRouters) {
+        List<EdgeRouter> edgeRouters,
+        HopModel hop) {
 
     public TemplateModel {
         http = List.copyOf(http);
@@ -107,7 +109,8 @@ public record TemplateModel(
                 model.traefik,
                 model.http,
                 model.tcp,
-                model.edgeRouters);
+                model.edgeRouters,
+                model.hop);
     }
 
     /** That model without the ports of some tcp services: by their names, why each is not bound. */
@@ -125,7 +128,22 @@ public record TemplateModel(
                 model.traefik,
                 model.http,
                 some,
-                model.edgeRouters);
+                model.edgeRouters,
+                model.hop);
+    }
+
+    /** That model without the listener of the PROXY hop. */
+    public static TemplateModel withoutHop(TemplateModel model) {
+        return new TemplateModel(
+                model.version,
+                model.registry,
+                model.node,
+                model.haproxy,
+                model.traefik,
+                model.http,
+                model.tcp,
+                model.edgeRouters,
+                HopModel.NONE);
     }
 
     /**
@@ -141,7 +159,8 @@ public record TemplateModel(
                 traefik,
                 http.stream().map(Service::structure).toList(),
                 tcp.stream().map(Service::structure).toList(),
-                List.of());
+                List.of(),
+                hop.structure());
     }
 
     /**

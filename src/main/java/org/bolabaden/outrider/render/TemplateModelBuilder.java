@@ -109,7 +109,7 @@ public final class TemplateModelBuilder {
         plan.services().values().forEach(service -> models.claimedHosts.addAll(hosts(service.service())));
         List<TemplateModel.Service> http = new ArrayList<>();
         List<TemplateModel.Service> tcp = new ArrayList<>();
-        List<EdgeRouter> edges = EdgeRouters.of(plan.services().values(), settings.traefik());
+        List<EdgeRouter> edges = EdgeRouters.of(plan, settings.traefik());
         for (ServicePlan service : plan.services().values()) {
             if (service.service().route().isEmpty()) {
                 (service.service().section() == Section.HTTP ? http : tcp).add(models.service(service));
@@ -123,7 +123,8 @@ public final class TemplateModelBuilder {
                 traefik(settings, routers),
                 http,
                 tcp,
-                edges);
+                edges,
+                HopModels.of(plan, settings.traefik()));
     }
 
     private static TemplateModel.Haproxy haproxy(NodeSettings settings, boolean global) {

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.discovery.DiscoveryStatus;
+import org.bolabaden.outrider.discovery.NodeHop;
 import org.bolabaden.outrider.distribution.DistributionStatus;
 import org.bolabaden.outrider.dns.DnsStatus;
 import org.bolabaden.outrider.overview.Cause;
@@ -58,6 +60,7 @@ final class ConfigurationCauses {
                         .filter(any -> stages.traefik().silence().isEmpty()),
                 "new containers are not found",
                 "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.");
+        found.add(stages.discovery().status());
         found.add(
                 "stuck",
                 stages.faults().keySet().stream().reduce((one, other) -> one + ", " + other),
@@ -69,6 +72,29 @@ final class ConfigurationCauses {
 
     private void add(String kind, Optional<String> why, String title, String next) {
         why.ifPresent(reason -> causes.add(Cause.ofConfiguration(kind, "", title, reason, next, now)));
+    }
+
+    private void add(DiscoveryStatus discovery) {
+        add(
+                "hop",
+                discovery.hops().stream()
+                        .filter(NodeHop::broken)
+                        .map(NodeHop::reason)
+                        .findFirst(),
+                discovery.unserved().isEmpty()
+                        ? "other nodes' containers do not see the visitor's address"
+                        : "this node does not serve all names of the other nodes",
+                "'outrider discovered' lists the hops, and the names that are not served here.");
+        add(
+                "edge",
+                discovery.refused().stream().findFirst(),
+                "a node names an edge that is not its own",
+                "Correct discovery.edge on that node.");
+        add(
+                "shared",
+                discovery.excused().stream().reduce((one, other) -> one + "; " + other),
+                "a shared name may let strangers in through another node",
+                "Set up the PROXY hop, or name the middleware under discovery.harmless: 'outrider lint' has the lines.");
     }
 
     private void add(OutputStatus output) {

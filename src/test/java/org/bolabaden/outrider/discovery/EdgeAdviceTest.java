@@ -3,18 +3,18 @@ package org.bolabaden.outrider.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.process.FreePorts;
+import org.bolabaden.outrider.registry.DiscoveryRules;
 import org.bolabaden.outrider.registry.EntryPoints;
-import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.traefik.TraefikApi;
 import org.bolabaden.outrider.traefik.TraefikLists;
 import org.bolabaden.outrider.traefik.TraefikProcess;
+import org.bolabaden.outrider.traefik.model.EntryPoint;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,13 +40,26 @@ class EdgeAdviceTest {
                 .start()) {
             traefik.awaitRouter("shop");
             TraefikApi api = TraefikApi.at(URI.create(traefik.apiUrl()));
-            EdgeSettings settings = EdgeSettings.read(
-                    new TraefikLists().read(api, api.overview(), List.of()),
-                    new EntryPoints(Optional.empty(), Optional.of("web"), false, false));
+            TraefikConfig config = new TraefikLists().read(api, api.overview(), List.of());
+            EntryPoint web = config.entryPoints().get("web");
+            EdgeFacts.Door door = new EdgeFacts.Door(
+                    OwnEdgeFacts.ranges(web.forwardedHeaders()),
+                    OwnEdgeFacts.ranges(web.proxyProtocol()),
+                    List.of(),
+                    List.of(),
+                    "");
+            EdgeSettings settings =
+                    EdgeSettings.read(config, new EntryPoints(Optional.empty(), Optional.of("web"), false, false));
             return new EdgeAdvice(settings, api.usesTlsChallenge(), hasResolver)
                     .lines(
-                            new NodeAddresses(Optional.of(List.of(InetAddress.ofLiteral("10.8.0.2")))),
-                            Map.of(new NodeName("node2"), Offers.at("10.8.0.2", Offers.route("cloud.example.org"))));
+                            Offers.choices(
+                                    Offers.telling(Offers.at("10.8.0.1"), true, door),
+                                    Offers.telling(
+                                            Offers.at("10.8.0.2", Offers.route("cloud.example.org")),
+                                            true,
+                                            Offers.door()),
+                                    KnownHops.NOTHING),
+                            DiscoveryRules.ALL);
         }
     }
 
@@ -59,12 +72,14 @@ class EdgeAdviceTest {
                                 "httpChallenge: {entryPoint: web}, tlsChallenge: {}",
                                 "average: 5",
                                 false)))
-                .hasLineCount(6)
+                .hasLineCount(8)
                 .contains(
                         "allowACMEByPass: true on Traefik's entry point web",
                         "TLS-ALPN-01",
                         "cert_resolver in watcher.yaml, as labels have it: le",
-                        "forwardedHeaders.trustedIPs",
+                        "--entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2",
+                        "--entryPoints.websecure.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2",
+                        "trusted proxies",
                         "rate limit slow@file",
                         "on node2 break here after 60 s");
     }
@@ -72,9 +87,9 @@ class EdgeAdviceTest {
     @Test
     void whoHasFollowedItHearsNoMore() throws IOException {
         assertThat(advice(
-                        "allowACMEByPass: true, forwardedHeaders: {trustedIPs: [10.8.0.0/24]}, transport: {respondingTimeouts: {readTimeout: 0s}}",
+                        "allowACMEByPass: true, proxyProtocol: {trustedIPs: [10.8.0.0/24]}, transport: {respondingTimeouts: {readTimeout: 0s}}",
                         "httpChallenge: {entryPoint: web}",
-                        "average: 5, sourceCriterion: {requestHeaderName: X-Real-Ip}",
+                        "average: 5",
                         true))
                 .isEmpty();
     }

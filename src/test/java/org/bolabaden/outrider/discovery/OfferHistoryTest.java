@@ -59,7 +59,7 @@ class OfferHistoryTest {
     @Test
     void whatComesBackIsTheSameAsBefore() {
         look(1, Set.of());
-        look(2, DOCKER, SHOP.since(at(2)), WIKI.since(at(2)));
+        look(2, DOCKER, Offers.since(SHOP, at(2)), Offers.since(WIKI, at(2)));
 
         assertThat(history.routes()).containsExactly(SHOP, WIKI);
     }

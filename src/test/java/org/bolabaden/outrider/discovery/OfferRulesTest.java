@@ -3,7 +3,6 @@ package org.bolabaden.outrider.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.discovery.Offers.NOW;
 
-import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.bolabaden.outrider.discovery.OfferRules.Judged;
 import org.bolabaden.outrider.registry.DiscoveryRules;
+import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.traefik.model.Configs;
@@ -34,16 +34,12 @@ class OfferRulesTest {
     private static final String SERVICES = "[{name: app@docker, loadBalancer: {servers: [{url: 'http://app:8080'}]}}]";
     private static final String MIDDLEWARES = """
             - {name: login@docker, basicAuth: {}}
-            - {name: office@docker, ipAllowList: {sourceRange: [192.0.2.0/24]}}
             - {name: nodes@docker, ipAllowList: {sourceRange: [10.8.0.0/24]}}
-            - {name: counting@docker, ipAllowList: {sourceRange: [192.0.2.0/24], ipStrategy: {depth: 1}}}
-            - {name: behind@docker, ipAllowList: {sourceRange: [192.0.2.0/24], ipStrategy: {excludedIPs: [203.0.113.0/24]}}}
-            - {name: past@docker, ipAllowList: {sourceRange: [192.0.2.0/24], ipStrategy: {excludedIPs: [203.0.113.0/24, 10.8.0.0/24]}}}
             """;
     private static final OfferRules RULES = new OfferRules(
             new NodeName("node1"),
             new DiscoveryRules(List.of("!own.example.org"), DiscoveryRules.ALL.schedule()),
-            new NodeAddresses(Optional.of(List.of(InetAddress.ofLiteral("10.8.0.2")))));
+            Offers.NODES);
 
     /** The keys of a router as the API lists it, without its name. */
     private static String router(String rule, String entryPoint, String... middlewares) {
@@ -71,9 +67,9 @@ class OfferRulesTest {
                 .getFirst();
 
         assertThat(route.host()).isEqualTo("shop.example.org");
-        assertThat(route.path()).isEqualTo("/api");
+        assertThat(route.path()).hasValue("/api");
         assertThat(route.port()).isEqualTo(8080);
-        assertThat(route.secure()).isTrue();
+        assertThat(route.legs()).containsOnlyKeys(EdgeScheme.HTTPS);
         assertThat(route.login()).isTrue();
     }
 
@@ -83,7 +79,7 @@ class OfferRulesTest {
 
         assertThat(judge(router(rule, "web"), router(rule, "websecure")).offered())
                 .singleElement()
-                .matches(route -> route.secure() && route.plain());
+                .matches(route -> route.legs().size() == 2);
     }
 
     @Test
@@ -102,11 +98,7 @@ class OfferRulesTest {
                 "Host(`shop`)                               | websecure |               | no full host name",
                 "Host(`dozzle.node1.example.org`)           | websecure |               | this node's name",
                 "Host(`own.example.org`)                    | websecure |               | discovery.names",
-                "Host(`a.example.org`)                      | intern    |               | where other nodes do not ask",
-                "Host(`a.example.org`) && ClientIP(`::1`)   | websecure |               | the visitor's address",
-                "Host(`a.example.org`)                      | websecure | office@docker | leave out other nodes",
-                "Host(`a.example.org`)                      | websecure | counting@docker | ipStrategy.excludedIPs",
-                "Host(`a.example.org`)                      | websecure | behind@docker | ipStrategy.excludedIPs",
+                "Host(`a.example.org`)                      | intern    |               | visitors of other nodes do not arrive",
                 "Host(`a.example.org`                       | websecure |               | cannot be read"
             })
     void whatOthersCannotServeStaysAtHomeWithTheReason(String rule, String entryPoint, String passes, String reason) {
@@ -134,37 +126,6 @@ class OfferRulesTest {
                 .containsExactly(offered);
     }
 
-    /** Else whoever comes by another node would be let in as that node. */
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = ';',
-            value = {
-                "Host(`a.example.org`) && Path(`/admin`) && ClientIP(`10.8.0.0/24`) ; ",
-                "Host(`a.example.org`) && !ClientIP(`10.8.0.2`)                     ; ",
-                "PathPrefix(`/metrics`)                                             ; nodes@docker",
-                "HostRegexp(`^a`) && PathRegexp(`^/(x|y)`)                          ; nodes@docker"
-            })
-    void aHostStaysAtHomeBesideARouterThatTakesNodesForVisitorsThatItLetsIn(String rule, String passes) {
-        String guard = passes == null ? router(rule, "websecure") : router(rule, "websecure", passes);
-        Judged judged = judge(guard, router("Host(`a.example.org`)", "websecure"));
-
-        assertThat(judged.offered()).isEmpty();
-        assertThat(judged.home())
-                .hasSize(2)
-                .last()
-                .satisfies(home -> assertThat(home.reason()).contains("lets in the nodes' addresses"));
-    }
-
-    @Test
-    void aListThatLeavesTheNodesOutKeepsNothingElseAtHome() {
-        assertThat(judge(
-                                router("Host(`a.example.org`) && Path(`/admin`)", "websecure", "office@docker"),
-                                router("Host(`a.example.org`)", "websecure"))
-                        .offered())
-                .extracting(OfferedRoute::rule)
-                .containsExactly("Host(`a.example.org`)");
-    }
-
     @Test
     void aListOfAddressesThatHasTheNodesGoesWithTheRoute() {
         assertThat(judge(router("Host(`a.example.org`)", "websecure", "nodes@docker"))
@@ -173,22 +134,16 @@ class OfferRulesTest {
                 .satisfies(route -> assertThat(route.allowed()).containsExactly("10.8.0.0/24"));
     }
 
-    /** It sees the visitor wherever he comes from: the others need no list, which would see their own proxy. */
-    @Test
-    void aListThatLooksPastTheNodesIsTheOwnersAlone() {
-        assertThat(judge(router("Host(`a.example.org`)", "websecure", "past@docker"))
-                        .offered())
-                .singleElement()
-                .satisfies(route -> assertThat(route.allowed()).isEmpty());
-    }
-
     @Test
     void aRouterThatStaysKeepsItsPlaceAmongThoseOfItsHost() {
         Judged judged =
                 judge(router("Host(`own.example.org`)", "websecure"), router("Host(`b.example.org`)", "intern"));
 
-        assertThat(judged.kept()).containsExactly("own.example.org app@docker");
-        assertThat(judged.home()).extracting(AtHome::hosts).containsExactly(List.of("own.example.org"), List.of());
+        assertThat(judged.kept()).containsExactlyInAnyOrder("own.example.org app@docker", "b.example.org appx1@docker");
+        assertThat(judged.home())
+                .flatExtracting(AtHome::atDoors)
+                .extracting(NodeOffers.HomeRouter::host)
+                .containsExactly("own.example.org");
     }
 
     @ParameterizedTest
@@ -205,11 +160,11 @@ class OfferRulesTest {
         assertThat(judge(router("Host(`a.example.org`) && PathRegexp(`" + pattern + "`)", "websecure"))
                         .offered())
                 .extracting(OfferedRoute::path)
-                .containsExactly(path);
+                .containsExactly(Optional.of(path));
     }
 
     @Test
-    void aListOfOneOfTwoEntryPointsHoldsForBoth() {
+    void aListOfOneOfTwoEntryPointsTellsTheRouteFromOneWithout() {
         String rule = "Host(`a.example.org`)";
 
         assertThat(judge(router(rule, "web", "nodes@docker"), router(rule, "websecure"))
@@ -219,7 +174,7 @@ class OfferRulesTest {
     }
 
     @Test
-    void aHostWithTlsOptionsOfItsOwnIsClosedForAllItsRouters() {
+    void aHostWithTlsOptionsThatNoFileShowsIsClosedForAllItsRouters() {
         String strict = router("Host(`a.example.org`) && Path(`/x`)", "websecure")
                 .replace("tls: {}", "tls: {options: mtls@file}");
 
@@ -253,7 +208,9 @@ class OfferRulesTest {
             Rule reach = Rule.asWritten(route.rule());
             assertThat(reach.hosts()).isEqualTo(Set.of(route.host()));
             assertThat(reach.takesUnnamedHosts()).isFalse();
-            assertThat(reach.examplePath(route.host()).orElse("/")).isEqualTo(route.path());
+            route.path()
+                    .ifPresent(
+                            path -> assertThat(reach.answer(route.host(), path)).isNotEqualTo(Rule.Answer.NO));
         });
     }
 

@@ -1,14 +1,23 @@
 package org.bolabaden.outrider.discovery;
 
+import java.net.InetAddress;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
+import org.bolabaden.outrider.registry.NodeName;
 
-/** Routes as nodes offer them, with good defaults. */
+/** Routes as nodes offer them, with good defaults. The fleet has node1 at 10.8.0.1 and node2 at 10.8.0.2. */
 final class Offers {
     static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+    static final NodeName HERE = new NodeName("node1");
+    static final NodeName OTHER = new NodeName("node2");
+    static final NodeAddresses NODES = new NodeAddresses(
+            Map.of(OTHER, List.of(InetAddress.ofLiteral("10.8.0.2"))), List.of(InetAddress.ofLiteral("10.8.0.1")));
 
     private Offers() {}
 
@@ -29,61 +38,73 @@ final class Offers {
                 rule,
                 host,
                 !rule.contains("Path"),
-                "/",
-                priority,
-                true,
+                Optional.of("/"),
                 false,
                 false,
-                List.of(),
                 false,
-                false,
+                Map.of(EdgeScheme.HTTPS, new OfferedLeg(priority, priority, "", HopNeeds.NONE)),
                 since,
                 Optional.empty());
     }
 
+    static OfferedRoute since(OfferedRoute route, Instant first) {
+        return route(route.host(), route.rule(), route.service(), route.port(), first, priority(route));
+    }
+
+    static int priority(OfferedRoute route) {
+        return route.leg(route.mainScheme()).orElseThrow().priority();
+    }
+
+    static HopNeeds needs(OfferedRoute route) {
+        return route.leg(route.mainScheme()).orElseThrow().needs();
+    }
+
     /** The same for these addresses alone. */
     static OfferedRoute allowing(OfferedRoute route, String... addresses) {
-        return with(route, route.priority(), List.of(addresses));
+        return needing(route, HopNeeds.NONE.allowing(List.of(addresses)));
+    }
+
+    static OfferedRoute needing(OfferedRoute route, HopNeeds needs) {
+        return route.with(EdgeScheme.HTTPS, new OfferedLeg(priority(route), priority(route), "", needs));
     }
 
     /** The same with another priority. */
     static OfferedRoute ranking(OfferedRoute route, int priority) {
-        return with(route, priority, route.allowed());
-    }
-
-    private static OfferedRoute with(OfferedRoute route, int priority, List<String> allowed) {
-        return new OfferedRoute(
-                route.router(),
-                route.service(),
-                route.port(),
-                route.rule(),
-                route.host(),
-                route.whole(),
-                route.path(),
-                priority,
-                route.secure(),
-                route.plain(),
-                route.login(),
-                allowed,
-                route.http2(),
-                route.sticky(),
-                route.since(),
-                route.gone());
+        return route.with(EdgeScheme.HTTPS, new OfferedLeg(priority, priority, "", needs(route)));
     }
 
     /** The same with a router that the node keeps for itself. */
-    static NodeOffers keeping(NodeOffers word, String host, int priority) {
-        return new NodeOffers(
-                word.edge(),
-                word.plainEdge(),
-                word.entryPoints(),
-                word.routes(),
-                word.closed(),
-                List.of(new NodeOffers.HomeRouter(host, priority)),
-                word.readTimeout());
+    static NodeOffers keeping(NodeOffers said, String host, String rule, int priority) {
+        return with(
+                said, List.of(new NodeOffers.HomeRouter(host, priority, rule, Set.of(EdgeScheme.HTTPS))), said.facts());
     }
 
-    /** The word of a node whose Traefik is at that address. */
+    /** The same of a node that tells how its entry point for HTTPS is set, and whether it has a HAProxy for the hop. */
+    static NodeOffers telling(NodeOffers said, boolean carries, EdgeFacts.Door door) {
+        return with(
+                said,
+                said.home(),
+                Optional.of(new EdgeFacts(true, carries, List.of(), List.of(), Map.of(EdgeScheme.HTTPS, door))));
+    }
+
+    /** An entry point that takes the PROXY protocol from these ranges. */
+    static EdgeFacts.Door door(String... proxyTrusted) {
+        return new EdgeFacts.Door(List.of(), List.of(proxyTrusted), List.of(), List.of(), "");
+    }
+
+    private static NodeOffers with(NodeOffers said, List<NodeOffers.HomeRouter> home, Optional<EdgeFacts> facts) {
+        return new NodeOffers(
+                said.edge(),
+                said.plainEdge(),
+                said.entryPoints(),
+                said.routes(),
+                said.closed(),
+                home,
+                said.readTimeout(),
+                facts);
+    }
+
+    /** The offers of a node whose Traefik is at that address. */
     static NodeOffers at(String address, OfferedRoute... routes) {
         return new NodeOffers(
                 URI.create("https://" + address + ":443"),
@@ -92,6 +113,12 @@ final class Offers {
                 List.of(routes),
                 List.of(),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
+    }
+
+    /** As node1 sees it. */
+    static HopChoices choices(NodeOffers own, NodeOffers other, KnownHops known) {
+        return new HopChoices(HERE, Map.of(HERE, own, OTHER, other), NODES, known);
     }
 }

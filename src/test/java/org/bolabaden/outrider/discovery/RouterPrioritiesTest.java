@@ -6,17 +6,20 @@ import static org.bolabaden.outrider.discovery.Offers.at;
 import static org.bolabaden.outrider.discovery.Offers.route;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
-import org.bolabaden.outrider.registry.DiscoveredRoute;
+import org.bolabaden.outrider.registry.AddressTerms;
+import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.RouteLeg;
 import org.junit.jupiter.api.Test;
 
 /** Our routers for a name among those of labels. */
@@ -30,7 +33,13 @@ class RouterPrioritiesTest {
     }
 
     private static RouterPriorities here(NodeOffers own) {
-        return RouterPriorities.on(HERE, Optional.of(own));
+        return here(Map.of(HERE, own));
+    }
+
+    private static RouterPriorities here(Map<NodeName, NodeOffers> offers) {
+        HostOffers host =
+                HostOffers.byHost(HERE, offers).getOrDefault(HOST, new HostOffers(Map.of(), Map.of(), List.of()));
+        return RouterPriorities.of(HERE, EdgeScheme.HTTPS, host);
     }
 
     @Test
@@ -38,7 +47,7 @@ class RouterPrioritiesTest {
         List<SharedRoute> all = shared(Map.of(OTHER, at("10.8.0.2", Offers.ranking(route(HOST), 100))));
 
         assertThat(here(at("10.8.0.1")).below(all.getFirst())).isEqualTo(99);
-        assertThat(here(Offers.keeping(at("10.8.0.1"), HOST, 20)).below(all.getFirst()))
+        assertThat(here(Offers.keeping(at("10.8.0.1"), HOST, "", 20)).below(all.getFirst()))
                 .isEqualTo(19);
     }
 
@@ -48,7 +57,8 @@ class RouterPrioritiesTest {
         SharedRoute shop = shared(Map.of(HERE, here)).getFirst();
 
         assertThat(here(here).guard(shop))
-                .hasValue(new DiscoveredRoute.Guard(shop.route().priority() + 1, List.of("10.8.0.0/24")));
+                .hasValue(new RouteLeg.Guard(
+                        Offers.priority(shop.route()) + 1, new AddressTerms(List.of("10.8.0.0/24"), false), List.of()));
         assertThat(here(at("10.8.0.1", route(HOST))).guard(shop)).isEmpty();
     }
 
@@ -57,11 +67,11 @@ class RouterPrioritiesTest {
         NodeOffers here = at("10.8.0.1", route(HOST));
         List<SharedRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
         SharedRoute shop = all.getFirst();
-        int label = shop.route().priority();
+        int label = Offers.priority(shop.route());
 
         assertThat(here(here).below(shop)).isEqualTo(label - 1);
-        assertThat(here(here).above(shop, all)).hasValue(label + 1);
-        assertThat(here(at("10.8.0.1")).above(shop, all)).isEmpty();
+        assertThat(here(here).above(shop)).hasValue(label + 1);
+        assertThat(here(at("10.8.0.1")).above(shop)).isEmpty();
     }
 
     @Test
@@ -69,8 +79,8 @@ class RouterPrioritiesTest {
         NodeOffers here = at("10.8.0.1", route(HOST).gone(NOW));
         List<SharedRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
 
-        assertThat(here(here).above(all.getFirst(), all))
-                .hasValue(all.getFirst().route().priority() + 1);
+        assertThat(here(here).above(all.getFirst()))
+                .hasValue(Offers.priority(all.getFirst().route()) + 1);
     }
 
     @Test
@@ -78,7 +88,7 @@ class RouterPrioritiesTest {
         NodeOffers here = at("10.8.0.1", route(HOST, "Host(`" + HOST + "`)", "other", 3000, NOW));
         List<SharedRoute> all = shared(Map.of(HERE, here, OTHER, at("10.8.0.2", route(HOST))));
 
-        assertThat(here(here).above(all.getFirst(), all)).isEmpty();
+        assertThat(here(here).above(all.getFirst())).isEmpty();
     }
 
     /** Paths of one host, each with a priority that somebody wrote down. */
@@ -91,6 +101,38 @@ class RouterPrioritiesTest {
         return at(address, routes.toArray(OfferedRoute[]::new));
     }
 
+    @Test
+    void aRouterAtHomeForOtherRequestsOfTheHostDoesNotOutrankAHigherLabelOfAnotherNode() {
+        String admin = "Host(`" + HOST + "`) && PathPrefix(`/admin`)";
+        NodeOffers there = at("10.8.0.2", route(HOST, admin, "admin", 80, NOW, 100));
+        NodeOffers own = Offers.keeping(at("10.8.0.1"), HOST, "Host(`" + HOST + "`)", 20);
+
+        assertThat(here(own).below(shared(Map.of(OTHER, there)).getFirst())).isEqualTo(99);
+    }
+
+    @Property
+    void routesOfAnotherNodeKeepTheirOrderAmongThoseOfThisNode(
+            @ForAll @Size(min = 2, max = 6) Set<@IntRange(min = 3, max = 12) Integer> priorities) {
+        Map<NodeName, List<OfferedRoute>> routes = Map.of(HERE, new ArrayList<>(), OTHER, new ArrayList<>());
+        int index = 0;
+        for (int priority : priorities) {
+            String rule = "Host(`" + HOST + "`) && PathPrefix(`/" + priority + "`)";
+            routes.get(index++ % 2 == 0 ? OTHER : HERE).add(route(HOST, rule, "r" + priority, 80, NOW, priority));
+        }
+        Map<NodeName, NodeOffers> offers = Map.of(
+                HERE, at("10.8.0.1", routes.get(HERE).toArray(OfferedRoute[]::new)),
+                OTHER, at("10.8.0.2", routes.get(OTHER).toArray(OfferedRoute[]::new)));
+
+        List<Integer> asOnOneHost = shared(offers).stream()
+                .sorted(Comparator.comparingInt(route -> Offers.priority(route.route())))
+                .map(route -> route.owners().containsKey(HERE)
+                        ? Offers.priority(route.route())
+                        : here(offers).below(route))
+                .toList();
+
+        assertThat(asOnOneHost).isSorted().doesNotHaveDuplicates();
+    }
+
     @Property
     void whatRanksAboveALabelRanksAboveOurRoutersTooWhicheverNodeHasIt(
             @ForAll @Size(max = 5) List<@IntRange(min = -3, max = 12) Integer> here,
@@ -100,15 +142,15 @@ class RouterPrioritiesTest {
         words.put(OTHER, paths("10.8.0.2", there));
         List<SharedRoute> all = shared(words);
         for (SharedRoute route : all) {
-            OptionalInt above = here(words.get(HERE)).above(route, all);
+            OptionalInt above = here(words).above(route);
             if (above.isPresent()) {
-                int label = route.owners().get(HERE).priority();
+                int label = Offers.priority(route.owners().get(HERE));
                 assertThat(above.getAsInt()).isGreaterThan(label).isNotZero();
                 all.stream()
                         .filter(other -> !other.equals(route))
                         .map(other -> other.owners().containsKey(HERE)
-                                ? other.owners().get(HERE).priority()
-                                : here(words.get(HERE)).below(other))
+                                ? Offers.priority(other.owners().get(HERE))
+                                : here(words).below(other))
                         .filter(priority -> priority > label)
                         .forEach(priority -> assertThat(priority).isGreaterThan(above.getAsInt()));
             }

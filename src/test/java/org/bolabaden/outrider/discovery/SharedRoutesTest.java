@@ -54,7 +54,7 @@ class SharedRoutesTest {
     /** Else the third node's visitors would get round the list of one by that of the other. */
     @Test
     void aNodeThatLetsInOtherAddressesStaysApart() {
-        OfferedRoute listed = Offers.allowing(route(SHOP).since(NOW), "192.0.2.0/24", "10.8.0.0/24");
+        OfferedRoute listed = Offers.allowing(Offers.since(route(SHOP), NOW), "192.0.2.0/24", "10.8.0.0/24");
         SharedRoute shop = merged(Map.of(ONE, at("10.8.0.1", listed), TWO, at("10.8.0.2", route(SHOP))))
                 .getFirst();
 
@@ -86,6 +86,7 @@ class SharedRoutesTest {
                 List.of(),
                 List.of(SHOP),
                 List.of(),
+                Optional.empty(),
                 Optional.empty());
 
         assertThat(merged(Map.of(ONE, closing, TWO, at("10.8.0.2", route(SHOP)))))

@@ -38,10 +38,16 @@ class SharedServicesTest {
     private Service on(String node, Map<NodeName, NodeOffers> words, Map<String, URI> containers, String http)
             throws IOException, ConfigurationException {
         Files.writeString(directory.resolve("watcher.yaml"), "node: " + node + "\ndiscovery: {}\n");
-        Files.writeString(directory.resolve("services.yaml"), "version: 1\nnodes: {node_1: {}, node2: {}}\n" + http);
+        Files.writeString(
+                directory.resolve("services.yaml"),
+                "version: 1\nnodes: {node_1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}\n" + http);
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
-        return SharedServices.of(settings, files.registry(settings), words, containers, NOW)
+        return SharedServices.of(
+                        settings,
+                        files.registry(settings),
+                        new SharedServices.Known(words, containers, KnownHops.NOTHING, ""),
+                        NOW)
                 .registry()
                 .services()
                 .values()
@@ -64,8 +70,10 @@ class SharedServicesTest {
         Map<NodeName, NodeOffers> words =
                 Map.of(new NodeName("node_1"), at("10.8.0.1", Offers.ranking(route(SHOP), 1)));
 
-        assertThat(on("node2", words).route().orElseThrow().priority()).isEqualTo(2);
-        assertThat(on("node_1", words).route().orElseThrow().priority()).isEqualTo(-1);
+        assertThat(on("node2", words).route().orElseThrow().legs().getFirst().priority())
+                .isEqualTo(2);
+        assertThat(on("node_1", words).route().orElseThrow().legs().getFirst().priority())
+                .isEqualTo(-1);
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.render.HopModel;
 import org.bolabaden.outrider.render.PreviousOutput;
 import org.bolabaden.outrider.render.Renderer;
 import org.bolabaden.outrider.render.SiteModel;
@@ -68,7 +69,8 @@ class HeldPortsTest {
                 new TemplateModel.Traefik("", "", "", false, true, "", true, true, false),
                 List.of(),
                 List.of(service("redis", taken), service("mail", free)),
-                List.of());
+                List.of(),
+                HopModel.NONE);
         PreviousOutput earlier =
                 new PreviousOutput(TEMPLATE, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, false);
         return new Renderer().render(TEMPLATE, ports.leftOut(model, earlier));

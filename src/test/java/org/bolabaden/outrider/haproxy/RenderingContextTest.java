@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.bolabaden.outrider.render.HopModel;
 import org.bolabaden.outrider.render.PreviousOutput;
 import org.bolabaden.outrider.render.TemplateModel;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,7 +88,8 @@ class RenderingContextTest {
                 new TemplateModel.Traefik("", "", "", false, true, "", true, true, false),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                HopModel.NONE);
         return new RenderingContext(OptionalLong::empty, event -> {})
                 .complete(model, new PreviousOutput("", Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, force))
                 .haproxy()

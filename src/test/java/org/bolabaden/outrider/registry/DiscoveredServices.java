@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /** Builds a service that containers' labels gave to the Traefik of some nodes, with good defaults. */
 public final class DiscoveredServices {
@@ -22,6 +23,8 @@ public final class DiscoveredServices {
     private boolean plain;
     private boolean http2;
     private boolean sticky;
+    private boolean ownerOnly;
+    private RouteLeg.Way way = RouteLeg.Way.HEADERS;
     private List<String> allowed = List.of();
     private Balance balance = Balance.ROUNDROBIN;
 
@@ -96,41 +99,62 @@ public final class DiscoveredServices {
         return this;
     }
 
+    /** Its owners have to see the visitor's address. */
+    public DiscoveredServices ownerOnly() {
+        ownerOnly = true;
+        return this;
+    }
+
+    public DiscoveredServices by(RouteLeg.Way other) {
+        way = other;
+        return this;
+    }
+
+    private RouteLeg leg(EdgeScheme scheme, List<Backend> backends) {
+        boolean here = nodes.stream().anyMatch(Node::local);
+        AddressTerms terms = new AddressTerms(allowed, ownerOnly);
+        Map<NodeName, URI> edges = new LinkedHashMap<>();
+        backends.stream()
+                .filter(backend -> !backend.local())
+                .forEach(backend -> edges.put(
+                        backend.node(),
+                        scheme == EdgeScheme.HTTPS
+                                ? backend.url().orElseThrow()
+                                : URI.create("http://" + backend.address())));
+        return new RouteLeg(
+                scheme,
+                priority,
+                here ? OptionalInt.of(priority + 2) : OptionalInt.empty(),
+                Optional.empty(),
+                terms,
+                Optional.of(new RouteLeg.Guard(priority + 2, terms, List.of())).filter(guard -> here && terms.matter()),
+                edges,
+                way);
+    }
+
     public Service build() {
         ServiceName name = new ServiceName(host);
         List<Backend> backends = nodes.stream()
                 .map(node -> EdgeBackend.of(
-                        new EdgeBackend.Asked(name, host, path, allowed, false, Optional.empty()),
+                        new EdgeBackend.Asked(
+                                name,
+                                host,
+                                Optional.of(path),
+                                new AddressTerms(allowed, ownerOnly),
+                                false,
+                                Optional.empty()),
                         new NodeName(node.name()),
                         node.local(),
                         URI.create(node.edge()),
                         ca,
                         TestBackends.SCHEDULE))
                 .toList();
-        Map<BackendId, URI> plainEdges = new LinkedHashMap<>();
-        backends.stream()
-                .filter(backend -> plain)
-                .forEach(backend -> plainEdges.put(backend.id(), URI.create("http://" + backend.address())));
+        List<RouteLeg> legs = Stream.of(EdgeScheme.values())
+                .filter(scheme -> scheme == EdgeScheme.HTTPS ? secure : plain)
+                .map(scheme -> leg(scheme, backends))
+                .toList();
         DiscoveredRoute route = new DiscoveredRoute(
-                "app",
-                rule,
-                host,
-                path,
-                priority,
-                nodes.stream().anyMatch(Node::local) ? OptionalInt.of(priority + 2) : OptionalInt.empty(),
-                secure,
-                plain,
-                false,
-                allowed,
-                allowed.isEmpty() || nodes.stream().noneMatch(Node::local)
-                        ? Optional.empty()
-                        : Optional.of(new DiscoveredRoute.Guard(priority + 2, allowed)),
-                http2,
-                sticky,
-                plainEdges,
-                EntryPoints.UNKNOWN,
-                Instant.EPOCH,
-                List.of());
+                "app", rule, host, path, false, http2, sticky, legs, EntryPoints.UNKNOWN, Instant.EPOCH, List.of());
         return new Service(
                 name,
                 Section.HTTP,

@@ -106,7 +106,15 @@ class OutputsRunawayTest {
 
         TemplateModel old = node.model;
         node.model = new TemplateModel(
-                old.version(), "def", old.node(), old.haproxy(), old.traefik(), old.http(), old.tcp(), List.of());
+                old.version(),
+                "def",
+                old.node(),
+                old.haproxy(),
+                old.traefik(),
+                old.http(),
+                old.tcp(),
+                List.of(),
+                HopModel.NONE);
 
         assertThat(node.apply().state()).isEqualTo(State.LIVE);
     }

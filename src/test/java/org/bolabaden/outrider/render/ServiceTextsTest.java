@@ -46,7 +46,8 @@ class ServiceTextsTest {
                 model.traefik(),
                 model.http().stream().filter(stays).toList(),
                 model.tcp().stream().filter(stays).toList(),
-                model.edgeRouters());
+                model.edgeRouters(),
+                HopModel.NONE);
     }
 
     /** The registry with other verdicts, under other settings, and without each of its services. */

@@ -28,7 +28,8 @@ final class TestModels {
                 new TemplateModel.Traefik("", "", "", false, true, "", true, true, false),
                 List.of(),
                 List.of(services).stream().map(name -> service(name, weight)).toList(),
-                List.of());
+                List.of(),
+                HopModel.NONE);
     }
 
     private static TemplateModel.Service service(String name, int weight) {

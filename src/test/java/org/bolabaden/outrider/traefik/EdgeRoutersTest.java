@@ -49,10 +49,7 @@ class EdgeRoutersTest {
     void requestsGoOnWithOneHopMoreAndNoneGoesOnAfterTheSecond() {
         Table http = read(DiscoveredServices.of(SHOP).at("node2", "https://10.8.0.2"));
 
-        assertThat(text(part(http, "routers", SHOP), "rule"))
-                .isEqualTo(
-                        "(Host(`shop.example.org`)) && !Header(`X-Outrider-Hop`, `1`) && !Header(`X-Outrider-Hop`, `2`)");
-        assertThat(text(part(http, "routers", SHOP + ":again"), "rule")).endsWith("Header(`X-Outrider-Hop`, `1`)");
+        assertThat(text(part(http, "routers", SHOP + ":again"), "rule")).contains("Header(`X-Outrider-Hop`, `1`)");
         assertThat(text(part(http, "routers", SHOP + ":absent"), "service")).isEqualTo("noop@internal");
         assertThat(text(part(http, "serversTransports", SHOP + ":edge"), "serverName"))
                 .isEqualTo(SHOP);
@@ -96,12 +93,14 @@ class EdgeRoutersTest {
                 .allowing("10.8.0.0/24", "192.0.2.1"));
         String listed = "Header(`X-Outrider-List`, `10.8.0.0/24,192.0.2.1`)";
 
-        assertThat(text(part(http, "routers", SHOP + ":unlisted"), "rule"))
-                .isEqualTo(
-                        "(Host(`shop.example.org`)) && (Header(`X-Outrider-Hop`, `1`) || Header(`X-Outrider-Hop`, `2`))"
-                                + " && !" + listed);
-        assertThat(text(part(http, "routers", SHOP + ":again"), "rule")).endsWith(" && " + listed);
-        assertThat(part(http, "middlewares", SHOP + ":listed")).isNotNull();
+        assertThat(text(part(http, "routers", SHOP + ":unlisted"), "rule")).contains("!(" + listed);
+        assertThat(text(part(http, "routers", SHOP + ":unlisted"), "service")).isEqualTo("noop@internal");
+        assertThat(text(part(http, "routers", SHOP + ":again"), "rule")).contains(" && (" + listed);
+        assertThat(part(http, "middlewares", ":hop1:" + SHOP)
+                        .table("headers")
+                        .flatMap(headers -> headers.table("customRequestHeaders")))
+                .hasValueSatisfying(
+                        set -> assertThat(text(set, "X-Outrider-List")).isEqualTo("10.8.0.0/24,192.0.2.1"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.DiscoverySettings;
+import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.ListSchema;
 import org.bolabaden.outrider.registry.yaml.MappingSchema;
@@ -35,12 +36,22 @@ final class DiscoverySchema {
                     schema -> schema.put("pattern", "^(unix://)?/.+$")),
             "Docker's socket, for containers with labels of Outrider's own. Default: Docker is not asked.");
 
+    private static final Key<Endpoint> HOP_BIND = Key.optional(
+            "hop_bind",
+            Scalars.ENDPOINT,
+            "Where HAProxy listens for this node's Traefik, to pass requests on with the visitor's address. A Traefik in a"
+                    + " bridge network needs an address of the host here. Default: 127.0.0.1:9444.");
+
     /** In watcher.yaml. */
     static final Schema<DiscoverySettings> OF_NODE = MappingSchema.of(
             "a mapping such as {traefik: \"http://127.0.0.1:8080\"}, or {}",
-            List.of(TRAEFIK, EDGE, CA_FILE, DOCKER),
+            List.of(TRAEFIK, EDGE, CA_FILE, DOCKER, HOP_BIND),
             fields -> new DiscoverySettings(
-                    fields.get(TRAEFIK), fields.get(EDGE), fields.get(CA_FILE), fields.get(DOCKER)));
+                    fields.get(TRAEFIK),
+                    fields.get(EDGE),
+                    fields.get(CA_FILE),
+                    fields.get(DOCKER),
+                    fields.get(HOP_BIND).orElse(DiscoverySettings.USUAL_HOP_BIND)));
 
     private static final Key<List<String>> NAMES = Key.optional(
             "names",
@@ -54,9 +65,25 @@ final class DiscoverySchema {
             "Which host names of containers' labels all nodes serve; those with `!` stay each node's own. Default:"
                     + " all.");
 
+    private static final Key<List<String>> HARMLESS = Key.optional(
+            "harmless",
+            new ListSchema<>(
+                    Scalars.matching("a middleware", "a name as Traefik shows it, such as bans@file", "[!-~]{1,253}"),
+                    0,
+                    "a list such as [bans@file]"),
+            "Middlewares that let in the same visitors whatever address they see. Routes with them are shared on the hop by"
+                    + " headers too. A name without @ stands for every provider's.");
+
+    /** What services.yaml says under {@code discovery:}. */
+    record Written(List<String> names, List<String> harmless) {
+        static final Written NOTHING = new Written(List.of(), List.of());
+    }
+
     /** In services.yaml. */
-    static final Schema<List<String>> OF_REGISTRY = MappingSchema.of(
-            "a mapping such as {names: [\"!dozzle.example.org\"]}", List.of(NAMES), fields -> fields.list(NAMES));
+    static final Schema<Written> OF_REGISTRY = MappingSchema.of(
+            "a mapping such as {names: [\"!dozzle.example.org\"]}",
+            List.of(NAMES, HARMLESS),
+            fields -> new Written(fields.list(NAMES), fields.list(HARMLESS)));
 
     private DiscoverySchema() {}
 

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.registry.DiscoveryRules;
 import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.Forwarding;
 import org.bolabaden.outrider.registry.MachineAddresses;
 import org.bolabaden.outrider.registry.Node;
 import org.bolabaden.outrider.registry.NodeLookup;
@@ -45,7 +46,7 @@ final class RegistryAssembly {
     private final UniqueNames nodeNames;
     private final SharedPlaces places;
     private Values defaults = Values.NONE;
-    private List<String> discovered = List.of();
+    private DiscoverySchema.Written discovered = DiscoverySchema.Written.NOTHING;
     private boolean discovers;
     private int size;
     private boolean allowShrink;
@@ -122,7 +123,12 @@ final class RegistryAssembly {
                 .common(settings.healthChecks().schedule(), lookup::addressOf)
                 .schedule();
         return new Registry(
-                version, nodes, built, allowShrink, new DiscoveryRules(discovered, schedule, hosts(lookup)));
+                version,
+                nodes,
+                built,
+                allowShrink,
+                new DiscoveryRules(discovered.names(), discovered.harmless(), schedule, hosts(lookup)),
+                Forwarding.NONE);
     }
 
     /** Those that are served as labels say. */

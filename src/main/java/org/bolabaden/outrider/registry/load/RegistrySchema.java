@@ -64,7 +64,7 @@ public final class RegistrySchema {
             "allow_shrink",
             false,
             "Accept that more than half of the services or backends are gone. Without it such a change is held.");
-    static final Key<List<String>> DISCOVERY =
+    static final Key<DiscoverySchema.Written> DISCOVERY =
             Key.optional("discovery", DiscoverySchema.OF_REGISTRY, "Of services that containers' labels bring.");
     private static final Key<List<TableSchema.Row<String, Values>>> HTTP = Key.optional(
             "http",

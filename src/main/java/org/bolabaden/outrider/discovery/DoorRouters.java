@@ -1,0 +1,184 @@
+package org.bolabaden.outrider.discovery;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.traefik.model.ChainResolver;
+import org.bolabaden.outrider.traefik.model.EntryPoint;
+import org.bolabaden.outrider.traefik.model.Middleware;
+import org.bolabaden.outrider.traefik.model.Passage;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.Reach;
+import org.bolabaden.outrider.traefik.model.Router;
+import org.bolabaden.outrider.traefik.model.Rule;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
+
+/**
+ * The routers at one of a node's two entry points for visitors, and what each needs of the hop by headers. Pure.
+ *
+ * <p>Another node passes a request on for one route, but the owner's Traefik chooses among all its routers. So a route also has the needs
+ * of every router that may get its requests instead.
+ */
+final class DoorRouters {
+    private final EdgeScheme scheme;
+    private final EntryPoint door;
+    private final TraefikConfig config;
+    private final Map<String, Judged> byName = new LinkedHashMap<>();
+    private final Map<String, List<Router>> byHost = new HashMap<>();
+    private final List<Router> wide = new ArrayList<>();
+    private final List<EntryPoint> rivals;
+
+    private record Judged(List<Passage> passages, HopNeeds needs) {}
+
+    DoorRouters(EdgeScheme scheme, TraefikConfig config, ChainResolver chains, HeaderHopJudge judge) {
+        this.scheme = scheme;
+        this.door = judge.door();
+        this.config = config;
+        List<Router> working =
+                config.http().routers().values().stream().filter(this::works).toList();
+        for (Router router : working) {
+            if (isAt(router, door)) {
+                List<Passage> passages = chains.passages(router, door.name());
+                byName.put(router.name(), new Judged(passages, judge.needs(passages)));
+            }
+            router.rule()
+                    .filter(rule -> !rule.takesUnnamedHosts())
+                    .ifPresentOrElse(
+                            rule -> rule.hosts()
+                                    .forEach(host -> byHost.computeIfAbsent(host, first -> new ArrayList<>())
+                                            .add(router)),
+                            () -> wide.add(router));
+        }
+        this.rivals = config.entryPoints().values().stream()
+                .filter(other -> isRival(other, working))
+                .toList();
+    }
+
+    private boolean works(Router router) {
+        return router.enabled()
+                && router.parentRefs().isEmpty()
+                && !router.provider().equals("internal")
+                && router.tlsOptions().isPresent() == (scheme == EdgeScheme.HTTPS);
+    }
+
+    /** Whether the node's address may lead there instead: it has the same port, or routers that visitors are not meant to reach. */
+    private boolean isRival(EntryPoint other, List<Router> working) {
+        Set<String> here = working.stream()
+                .filter(router -> isAt(router, door))
+                .map(Router::shortName)
+                .collect(Collectors.toSet());
+        return !other.udp()
+                && !other.name().equals(door.name())
+                && (other.port() == door.port()
+                        || working.stream()
+                                .anyMatch(router -> isAt(router, other) && !here.contains(router.shortName())));
+    }
+
+    private static boolean isAt(Router router, EntryPoint entryPoint) {
+        return router.entryPoints().contains(entryPoint.name());
+    }
+
+    EdgeScheme scheme() {
+        return scheme;
+    }
+
+    boolean has(Router router) {
+        return byName.containsKey(router.name());
+    }
+
+    /** Of a router that it {@linkplain #has has}. */
+    List<Passage> passages(Router router) {
+        return judged(router).passages();
+    }
+
+    /** The priorities of its routers that take hosts which they do not name. */
+    Stream<Integer> widePriorities() {
+        return wide.stream().filter(this::has).map(Router::priority);
+    }
+
+    /** A middleware of the entry point whose second run, at the owner, would change the request once more. */
+    Optional<Middleware> runsOnlyOnce() {
+        return ChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), door.middlewares()).stream()
+                .filter(one -> one.rewritesPath()
+                        || (one.type().endsWith("auth")
+                                && one.settings().at("removeHeader").exists()))
+                .findFirst();
+    }
+
+    /**
+     * The leg of a router that it {@linkplain #has has}, for one host.
+     *
+     * @param offered whether a router is offered for that host too, and so has a guard of its own for its address list
+     */
+    OfferedLeg leg(Router router, String host, Predicate<Router> offered) {
+        List<Router> taking = mayTake(host).filter(this::has).toList();
+        // The first node may read a path otherwise than the owner does. Then the request falls to a lower router, down
+        // to one for all
+        // of the host.
+        int floor = taking.stream()
+                .filter(other -> other.priority() <= router.priority() && offered.test(other))
+                .filter(other -> other.rule()
+                        .filter(rule -> rule.reach(host) == Reach.ALL)
+                        .isPresent())
+                .mapToInt(Router::priority)
+                .max()
+                .orElse(Integer.MIN_VALUE);
+        HopNeeds needs = judged(router).needs();
+        int highest = router.priority();
+        for (Router other : taking) {
+            boolean counts = offered.test(other) ? other.priority() >= router.priority() : other.priority() >= floor;
+            HopNeeds inherited =
+                    counts && !other.equals(router) ? inherited(other, offered.test(other)) : HopNeeds.NONE;
+            needs = needs.and(inherited);
+            highest = inherited.level() == HopNeeds.Level.ADDRESS ? Math.max(highest, other.priority()) : highest;
+        }
+        return new OfferedLeg(
+                router.priority(), highest, router.tlsOptions().orElse(""), needs.atDoor(differsAtRival(host)));
+    }
+
+    /** No other node knows the address list of a router that is not offered. */
+    private HopNeeds inherited(Router other, boolean offered) {
+        HopNeeds needs = judged(other).needs();
+        return offered || needs.allowed().isEmpty()
+                ? needs
+                : needs.and(HopNeeds.of(
+                        HopNeeds.Level.ADDRESS,
+                        "the router " + other.shortName() + " has an address list and stays at home",
+                        true));
+    }
+
+    private boolean differsAtRival(String host) {
+        return rivals.stream()
+                .anyMatch(rival -> !rival.middlewares().equals(door.middlewares())
+                        || !namesAt(rival, host).equals(namesAt(door, host)));
+    }
+
+    private Set<String> namesAt(EntryPoint entryPoint, String host) {
+        return mayTake(host)
+                .filter(router -> isAt(router, entryPoint))
+                .map(Router::shortName)
+                .collect(Collectors.toSet());
+    }
+
+    private Stream<Router> mayTake(String host) {
+        return Stream.concat(
+                byHost.getOrDefault(host, List.of()).stream(),
+                wide.stream()
+                        .filter(router -> router.rule()
+                                .orElseGet(() -> Rule.readOrGuess(router.ruleText()))
+                                .mayTake(host)));
+    }
+
+    private Judged judged(Router router) {
+        return Objects.requireNonNull(byName.get(router.name()));
+    }
+}

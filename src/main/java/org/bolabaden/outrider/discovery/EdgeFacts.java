@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.discovery;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.bolabaden.outrider.registry.EdgeScheme;
+
+/**
+ * The settings of a node's Traefik that decide which hop other nodes may use, and how this node's own routers must stand.
+ *
+ * @param provable whether Outrider writes the routers for {@link HopProof}s into that Traefik
+ * @param carries whether the node can pass requests on by the PROXY hop
+ * @param widePriorities those of the routers that take hosts which they do not name, such as a catch-all
+ * @param tlsOptions the names of the TLS options that its files define and that ask for no client certificate
+ * @param doors the entry points for visitors
+ */
+public record EdgeFacts(
+        boolean provable,
+        boolean carries,
+        List<Integer> widePriorities,
+        List<String> tlsOptions,
+        Map<EdgeScheme, Door> doors) {
+
+    public EdgeFacts {
+        widePriorities = List.copyOf(widePriorities);
+        tlsOptions = List.copyOf(tlsOptions);
+        doors = Collections.unmodifiableMap(new TreeMap<>(doors));
+    }
+
+    /**
+     * One entry point.
+     *
+     * @param trusted the address ranges whose X-Forwarded headers it believes
+     * @param proxyTrusted the address ranges whose PROXY header it believes
+     * @param guards fingerprints of its middlewares that are not understood
+     * @param refusedCharacters the keys of {@code encodedCharacters} that it has switched off
+     * @param tlsOptions the name of the TLS options that it gives to routers without their own; empty: it gives them no TLS
+     */
+    public record Door(
+            List<String> trusted,
+            List<String> proxyTrusted,
+            List<String> guards,
+            List<String> refusedCharacters,
+            String tlsOptions) {
+
+        /** Of an entry point that is not known. */
+        static final Door UNKNOWN = new Door(List.of(), List.of(), List.of(), List.of(), "");
+
+        public Door {
+            trusted = List.copyOf(trusted);
+            proxyTrusted = List.copyOf(proxyTrusted);
+            guards = List.copyOf(guards);
+            refusedCharacters = List.copyOf(refusedCharacters);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.discovery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.registry.AddressRange;
+import org.bolabaden.outrider.registry.EdgeScheme;
+
+/** {@link EdgeFacts} as JSON. Entries that cannot be are left out. */
+final class EdgeFactsJson {
+    private static final int MOST = 1_000;
+
+    private EdgeFactsJson() {}
+
+    static void write(EdgeFacts facts, ObjectNode into) {
+        into.put("provable", facts.provable()).put("carries", facts.carries());
+        facts.widePriorities().forEach(into.putArray("wide_priorities")::add);
+        facts.tlsOptions().forEach(into.putArray("tls_options")::add);
+        facts.doors().forEach((scheme, door) -> {
+            ObjectNode one = into.putObject(scheme.word()).put("tls_options", door.tlsOptions());
+            door.trusted().forEach(one.putArray("trusted")::add);
+            door.proxyTrusted().forEach(one.putArray("proxy_trusted")::add);
+            door.guards().forEach(one.putArray("guards")::add);
+            door.refusedCharacters().forEach(one.putArray("refused_characters")::add);
+        });
+    }
+
+    static Optional<EdgeFacts> read(JsonNode from) {
+        if (!from.isObject()) {
+            return Optional.empty();
+        }
+        Map<EdgeScheme, EdgeFacts.Door> doors = new EnumMap<>(EdgeScheme.class);
+        for (EdgeScheme scheme : EdgeScheme.values()) {
+            if (from.has(scheme.word())) {
+                doors.put(scheme, door(from.path(scheme.word())));
+            }
+        }
+        return Optional.of(new EdgeFacts(
+                from.path("provable").asBoolean(),
+                from.path("carries").asBoolean(),
+                from.path("wide_priorities")
+                        .valueStream()
+                        .limit(MOST)
+                        .map(JsonNode::asInt)
+                        .toList(),
+                names(from.path("tls_options")),
+                doors));
+    }
+
+    private static EdgeFacts.Door door(JsonNode from) {
+        String options = from.path("tls_options").asText();
+        return new EdgeFacts.Door(
+                ranges(from.path("trusted")),
+                ranges(from.path("proxy_trusted")),
+                names(from.path("guards")),
+                names(from.path("refused_characters")),
+                OfferLimits.isName(options) ? options : "");
+    }
+
+    private static List<String> names(JsonNode list) {
+        return OffersJson.texts(list).stream()
+                .filter(OfferLimits::isName)
+                .limit(MOST)
+                .toList();
+    }
+
+    private static List<String> ranges(JsonNode list) {
+        return OffersJson.texts(list).stream()
+                .filter(range -> AddressRange.parse(range).isPresent())
+                .limit(MOST)
+                .toList();
+    }
+}

@@ -1,0 +1,239 @@
+package org.bolabaden.outrider.discovery;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.HopNeeds.Level;
+import org.bolabaden.outrider.files.Sha256;
+import org.bolabaden.outrider.registry.DiscoveryRules;
+import org.bolabaden.outrider.traefik.model.ChainResolver;
+import org.bolabaden.outrider.traefik.model.Element;
+import org.bolabaden.outrider.traefik.model.EntryPoint;
+import org.bolabaden.outrider.traefik.model.KeyTree;
+import org.bolabaden.outrider.traefik.model.Middleware;
+import org.bolabaden.outrider.traefik.model.Passage;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.Router;
+import org.bolabaden.outrider.traefik.model.Rule;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.traefik.model.TraefikService;
+
+/**
+ * Says what a router needs of the hop by headers, on which the owner sees a node's address in place of the visitor's. Pure.
+ *
+ * <p>It goes by what is known to give the same result, never by a list of dangers: a plugin, an unknown type and an unknown key of any
+ * part on the request's way all need the visitor's own address.
+ *
+ * @param rules what services.yaml declares harmless
+ * @param door the entry point at which the requests arrive
+ */
+record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door) {
+    // Rate limits count all visitors of a node as one, which refuses more and not less. lint names them.
+    private static final Set<String> BLIND_TO_ADDRESSES = Set.of(
+            "addprefix",
+            "basicauth",
+            "buffering",
+            "circuitbreaker",
+            "compress",
+            "contenttype",
+            "digestauth",
+            "encodedcharacters",
+            "errors",
+            "grpcweb",
+            "headers",
+            "inflightreq",
+            "passtlsclientcert",
+            "ratelimit",
+            "redirectregex",
+            "redirectscheme",
+            "replacepath",
+            "replacepathregex",
+            "retry",
+            "stripprefix",
+            "stripprefixregex");
+    private static final Pattern ADDRESS_HEADER = Pattern.compile("(?i)x-forwarded-for|x-real-ip|forwarded");
+
+    /** The second remedy for a route that needs the PROXY hop, where there is one. */
+    static String orHarmless(HopNeeds needs) {
+        return needs.certain()
+                ? ""
+                : ". Or, if it lets in the same visitors from any address, name it under discovery.harmless in services.yaml";
+    }
+
+    /** What a router needs whose requests can take these passages. */
+    HopNeeds needs(List<Passage> passages) {
+        Stream<HopNeeds> parts = passages.stream()
+                .flatMap(passage -> Stream.of(
+                                Stream.of(unknownKeys(door, "the entry point")),
+                                passage.routers().stream().map(this::ofRouter),
+                                passage.steps().stream()
+                                        .filter(step -> !isHarmless(step))
+                                        .map(this::ofStep),
+                                passage.services().stream().map(this::ofService))
+                        .flatMap(Function.identity()));
+        return parts.reduce(ofLists(passages), HopNeeds::and);
+    }
+
+    /** Fingerprints of the middlewares of the entry point that are not understood. */
+    List<String> guards(TraefikConfig config) {
+        return ChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), door.middlewares()).stream()
+                .filter(middleware -> doubt(middleware).isPresent())
+                .map(HeaderHopJudge::fingerprint)
+                .toList();
+    }
+
+    private boolean isHarmless(Passage.Step step) {
+        return rules.isHarmless(step.middleware().name()) || rules.isHarmless(step.listedAs());
+    }
+
+    private HopNeeds ofRouter(Router router) {
+        boolean byAddress = router.rule().stream()
+                .flatMap(Rule::matchers)
+                .anyMatch(matcher -> matcher.name().equals("clientip")
+                        || (matcher.name().startsWith("header")
+                                && ADDRESS_HEADER.matcher(matcher.argument()).matches()));
+        if (byAddress) {
+            return HopNeeds.of(
+                    Level.ADDRESS, "the rule of " + router.shortName() + " asks for the visitor's address", true);
+        }
+        return router.rule().isEmpty()
+                ? HopNeeds.of(Level.ADDRESS, "the rule of " + router.shortName() + " cannot be read", false)
+                : unknownKeys(router, "the router");
+    }
+
+    private HopNeeds ofService(TraefikService service) {
+        return service.type().equals("internal") ? HopNeeds.NONE : unknownKeys(service, "the service");
+    }
+
+    private HopNeeds unknownKeys(Element element, String kind) {
+        return element.unknownKeys().isEmpty() || rules.isHarmless(element.name())
+                ? HopNeeds.NONE
+                : HopNeeds.of(Level.ADDRESS, kind + " " + element.name() + unknown(element), false);
+    }
+
+    private static String unknown(Element element) {
+        return " has a key that Outrider does not know (" + String.join(", ", element.unknownKeys()) + ")";
+    }
+
+    private HopNeeds ofStep(Passage.Step step) {
+        Middleware middleware = step.middleware();
+        Optional<String> doubt = doubt(middleware).map(why -> "the middleware " + middleware.name() + why);
+        if (doubt.isEmpty()) {
+            return HopNeeds.NONE;
+        }
+        if (step.source() == Passage.Source.ENTRY_POINT) {
+            return HopNeeds.repeating(fingerprint(middleware), doubt.get());
+        }
+        return isToldTheVisitor(middleware)
+                ? HopNeeds.of(
+                        Level.FORWARDED,
+                        "the login " + middleware.name() + " takes the visitor's address from X-Forwarded-For",
+                        false)
+                : HopNeeds.of(Level.ADDRESS, doubt.get(), false);
+    }
+
+    /** Why a middleware may treat a node otherwise than the visitor. Address lists are judged together, by {@link #ofLists}. */
+    private static Optional<String> doubt(Middleware middleware) {
+        if (middleware.type().equals("plugin")) {
+            return Optional.of(" is a plugin, which may judge by address");
+        }
+        if (!middleware.unknownKeys().isEmpty()) {
+            return Optional.of(unknown(middleware));
+        }
+        if (middleware.type().equals("forwardauth")) {
+            return Optional.of(
+                    " would tell its login server a node's address in place of the visitor's (it is told the visitor's with"
+                            + " trustForwardHeader, and the nodes in the entry point's forwardedHeaders.trustedIPs)");
+        }
+        return BLIND_TO_ADDRESSES.contains(middleware.type()) || isList(middleware)
+                ? Optional.empty()
+                : Optional.of(" is of a kind that Outrider does not know");
+    }
+
+    private boolean isToldTheVisitor(Middleware middleware) {
+        return middleware.type().equals("forwardauth")
+                && middleware.unknownKeys().isEmpty()
+                && middleware.settings().at("trustForwardHeader").exists()
+                && !door.notAppendXForwardedFor()
+                && nodes.areAllIn(OwnEdgeFacts.ranges(door.forwardedHeaders()));
+    }
+
+    /** The first node can apply one list in the owner's place, if every request passes it and it lets the nodes themselves in. */
+    private HopNeeds ofLists(List<Passage> passages) {
+        List<List<Middleware>> byPassage =
+                passages.stream().map(this::lists).distinct().toList();
+        List<Middleware> lists =
+                byPassage.stream().flatMap(List::stream).distinct().toList();
+        if (lists.isEmpty()) {
+            return HopNeeds.NONE;
+        }
+        List<List<String>> ranges = lists.stream()
+                .map(list -> list.settings().at("sourceRange").texts())
+                .distinct()
+                .toList();
+        HopNeeds strategies = lists.stream().map(this::ofStrategy).reduce(HopNeeds.NONE, HopNeeds::and);
+        String name = "the address list " + lists.stream().map(Middleware::name).collect(Collectors.joining(" with "));
+        if (strategies.level() == Level.ADDRESS) {
+            return strategies;
+        }
+        if (ranges.size() > 1 || byPassage.contains(List.of())) {
+            return HopNeeds.of(
+                            Level.ADDRESS,
+                            name + " is not one list for all its requests, which another node could apply",
+                            true)
+                    .allowing(ranges.stream().flatMap(List::stream).toList());
+        }
+        return nodes.areAllIn(ranges.getFirst())
+                ? HopNeeds.NONE.allowing(ranges.getFirst())
+                : HopNeeds.of(
+                                Level.ADDRESS,
+                                name + " would judge a node's address, and does not let all nodes in",
+                                true)
+                        .allowing(ranges.getFirst());
+    }
+
+    private List<Middleware> lists(Passage passage) {
+        return passage.steps().stream()
+                .filter(step -> isList(step.middleware()) && !isHarmless(step))
+                .map(Passage.Step::middleware)
+                .toList();
+    }
+
+    /**
+     * A hop adds an address to X-Forwarded-For. Even a list that passes over the nodes then finds the visitor there, whom it does not find
+     * when he comes directly; but it lets in only addresses that it names.
+     */
+    private HopNeeds ofStrategy(Middleware list) {
+        KeyTree strategy = list.settings().at("ipStrategy");
+        List<String> excluded = strategy.at("excludedIPs").texts();
+        boolean counts = strategy.at("depth").node().asInt() > 0;
+        return counts || !excluded.isEmpty()
+                ? HopNeeds.of(
+                        Level.ADDRESS,
+                        "the address list " + list.name() + " reads X-Forwarded-For, to which a hop adds an address",
+                        counts || !nodes.areAllIn(excluded))
+                : HopNeeds.NONE;
+    }
+
+    private static boolean isList(Middleware middleware) {
+        return middleware.type().equals("ipallowlist") || middleware.type().equals("ipwhitelist");
+    }
+
+    /** Whether an answer may come from a login on these passages. */
+    static boolean hasLogin(List<Passage> passages) {
+        return passages.stream()
+                .flatMap(passage -> passage.middlewares().stream())
+                .anyMatch(one -> one.guards() && !isList(one));
+    }
+
+    private static String fingerprint(Middleware middleware) {
+        String definition = middleware.type() + middleware.settings().node();
+        return HexFormat.of().formatHex(Sha256.digest().digest(definition.getBytes(StandardCharsets.UTF_8)), 0, 8);
+    }
+}

@@ -1,0 +1,276 @@
+package org.bolabaden.outrider.discovery;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.names.HostResolver;
+import org.bolabaden.outrider.registry.AddressRange;
+import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.Forwarding;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.Registry;
+
+/**
+ * Decides by which hop this node may reach each other node, and which routes may go by headers. Pure.
+ *
+ * @param offers what each node says, without the peers whose edge is refused
+ */
+record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses nodes, KnownHops known) {
+    static final String END_MASQUERADING =
+            "publish Traefik's ports with Docker's userland-proxy switched off, or run Traefik with"
+                    + " network_mode: host, and let no MASQUERADE rule apply between the nodes; never trust the gateway's address, since"
+                    + " strangers can arrive with it too";
+
+    static HopChoices of(NodeSettings settings, Registry registry, Map<NodeName, NodeOffers> said, KnownHops known) {
+        return new HopChoices(
+                registry.nameOf(settings.node()),
+                new PeerEdges(settings, registry, known.resolved()).accepted(said),
+                NodeAddresses.of(settings, registry, known.resolved()),
+                known);
+    }
+
+    Optional<NodeOffers> own() {
+        return Optional.ofNullable(offers.get(self));
+    }
+
+    /** Whether this node is set up to pass requests on by the PROXY hop. */
+    boolean carries() {
+        return own().flatMap(NodeOffers::facts).filter(EdgeFacts::carries).isPresent()
+                && !known.key().isEmpty();
+    }
+
+    /** The names of this node's entry points for visitors. */
+    List<String> ownEntryPoints() {
+        return Stream.of(EdgeScheme.values())
+                .map(this::ownEntryPoint)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    /** The entry points of the other nodes. */
+    Stream<NodeDoor> doors() {
+        return offers.keySet().stream()
+                .filter(node -> !node.equals(self))
+                .flatMap(node -> Stream.of(EdgeScheme.values()).map(scheme -> new NodeDoor(node, scheme)))
+                .filter(door -> edge(door).isPresent());
+    }
+
+    Optional<URI> edge(NodeDoor door) {
+        return said(door).edge(door.scheme());
+    }
+
+    /** The name of this node's entry point for that scheme; empty text: it has none. */
+    String ownEntryPoint(EdgeScheme scheme) {
+        return own().flatMap(said -> said.entryPoints().of(scheme)).orElse("");
+    }
+
+    EdgeFacts.Door ownDoor(EdgeScheme scheme) {
+        return own().flatMap(said -> said.door(scheme)).orElse(EdgeFacts.Door.UNKNOWN);
+    }
+
+    Optional<EdgeFacts.Door> settingsOf(NodeDoor door) {
+        return said(door).door(door.scheme());
+    }
+
+    boolean hasRoutes(NodeName node, EdgeScheme scheme) {
+        return Stream.ofNullable(offers.get(node))
+                .flatMap(said -> said.routes().stream())
+                .anyMatch(route -> route.leg(scheme).isPresent());
+    }
+
+    boolean goesByProxy(NodeDoor door) {
+        return known.through().contains(door) && takesProxy(door);
+    }
+
+    /** The hop to that entry point. */
+    NodeHop to(NodeDoor door) {
+        return goesByProxy(door)
+                ? new NodeHop(door.node(), door.scheme(), NodeHop.Way.PROXY, "", false)
+                : new NodeHop(
+                        door.node(),
+                        door.scheme(),
+                        NodeHop.Way.HEADERS,
+                        whyNoProxy(door),
+                        takesProxy(door) && known.faults().containsKey(door));
+    }
+
+    /** Why a route with these needs may not go to that entry point by headers, with the remedies; empty: it may. */
+    Optional<String> whyNotByHeaders(NodeDoor door, HopNeeds needs) {
+        if (needs.door() && proof(door).filter(HopProof::door).isEmpty()) {
+            return Optional.of(notAtDoor(door));
+        }
+        return unmet(door, needs)
+                .map(why ->
+                        why + ". It needs the PROXY hop, and " + whyNoProxy(door) + HeaderHopJudge.orHarmless(needs));
+    }
+
+    private Optional<String> unmet(NodeDoor door, HopNeeds needs) {
+        EdgeFacts.Door here = ownDoor(door.scheme());
+        if (needs.excused()) {
+            return Optional.empty();
+        }
+        if (needs.level() == HopNeeds.Level.ADDRESS) {
+            return Optional.of(needs.cause());
+        }
+        if (!here.guards().containsAll(needs.repeated())) {
+            return Optional.of(
+                    "the entry point of " + door.node() + " has a middleware that may judge by address, and this node's"
+                            + " entry point does not have the same");
+        }
+        return needs.level() == HopNeeds.Level.FORWARDED
+                ? untrusted(door, here).map(why -> needs.cause() + ", but " + why)
+                : Optional.empty();
+    }
+
+    /** Why the owner would not get the visitor's address from X-Forwarded-For, or could get a forged one. */
+    private Optional<String> untrusted(NodeDoor door, EdgeFacts.Door here) {
+        if (proof(door).filter(HopProof::asNode).isEmpty()) {
+            return Optional.of("it is not proven that " + door.node() + " sees this node under its own address");
+        }
+        List<String> believed = Stream.concat(
+                        said(door).door(door.scheme()).stream().flatMap(there -> there.trusted().stream()),
+                        nodes.ofAll().stream())
+                .toList();
+        return here.trusted().stream()
+                .filter(range -> AddressRange.parse(range)
+                        .filter(parsed -> parsed.isWithin(believed))
+                        .isEmpty())
+                .findFirst()
+                .map(range -> "this node believes that header from " + range + ", and " + door.node() + " does not");
+    }
+
+    private String notAtDoor(NodeDoor door) {
+        return proof(door).isEmpty()
+                ? "the way to " + door.node() + " is not proven yet"
+                : edge(door).orElseThrow() + " does not lead to the entry point " + entryPoint(door) + " of "
+                        + door.node()
+                        + ", where its visitors arrive; publish that entry point at the node's address, or correct discovery.edge there";
+    }
+
+    private String whyNoProxy(NodeDoor door) {
+        if (said(door).facts().filter(EdgeFacts::provable).isEmpty()) {
+            return door.node() + " runs an earlier release, or lacks builtin:traefik-http among its templates";
+        }
+        if (masquerades(door)) {
+            return masquerading(door);
+        }
+        if (!carries()) {
+            return "this node needs a HAProxy with builtin:haproxy-tcp and haproxy.socket in watcher.yaml, and entry points without"
+                    + " proxyProtocol.insecure and notAppendXForwardedFor";
+        }
+        if (takesProxy(door)) {
+            return known.faults().getOrDefault(door, "the way through HAProxy is not proven yet");
+        }
+        return wantsProxy(door) && proof(door).filter(HopProof::door).isEmpty()
+                ? notAtDoor(door)
+                : door.node() + " does not take the PROXY protocol from this node; give its Traefik "
+                        + proxyLine(entryPoint(door));
+    }
+
+    /** The option that lets an entry point take the PROXY hop. */
+    String proxyLine(String entryPoint) {
+        return "--entryPoints." + entryPoint + ".proxyProtocol.trustedIPs=" + String.join(",", nodes.ofAll());
+    }
+
+    boolean masquerades(NodeDoor door) {
+        return proof(door).filter(proof -> proof.door() && !proof.asNode()).isPresent();
+    }
+
+    String masquerading(NodeDoor door) {
+        return door.node()
+                + " sees this node under another address than the one in services.yaml, as happens when Docker's gateway"
+                + " masquerades; on " + door.node() + ", " + END_MASQUERADING;
+    }
+
+    /** The entry points that take the PROXY protocol from this node, for HAProxy's file. */
+    List<Forwarding.Target> targets() {
+        return doors().filter(this::takesProxy)
+                .map(door -> new Forwarding.Target(
+                        door.node(),
+                        door.scheme(),
+                        edge(door).orElseThrow(),
+                        proof(door).orElseThrow().address()))
+                .toList();
+    }
+
+    private boolean takesProxy(NodeDoor door) {
+        return wantsProxy(door) && proof(door).filter(HopProof::carries).isPresent();
+    }
+
+    /** Whether both nodes are set up for the PROXY hop. */
+    boolean wantsProxy(NodeDoor door) {
+        return carries()
+                && said(door)
+                        .door(door.scheme())
+                        .filter(there -> !there.proxyTrusted().isEmpty())
+                        .isPresent();
+    }
+
+    /** A proof holds only for the address at which it was made. */
+    private Optional<HopProof> proof(NodeDoor door) {
+        return Optional.ofNullable(known.proofs().get(door))
+                .filter(proof -> address(door).equals(Optional.of(proof.address())));
+    }
+
+    private Optional<Endpoint> address(NodeDoor door) {
+        return edge(door).map(Endpoint::of).flatMap(this::resolved);
+    }
+
+    private Optional<Endpoint> resolved(Endpoint named) {
+        return NodeAddresses.addresses(Stream.of(named.host()), known.resolved()).stream()
+                .findFirst()
+                .map(address -> new Endpoint(HostResolver.text(address), named.port()));
+    }
+
+    /** What has to be proven of the other nodes. */
+    Map<NodeDoor, OwnerProofs.Question> ownerQuestions() {
+        Map<NodeDoor, OwnerProofs.Question> questions = new TreeMap<>();
+        doors().forEach(door -> address(door)
+                .ifPresent(address -> questions.put(
+                        door,
+                        new OwnerProofs.Question(
+                                address,
+                                said(door)
+                                        .facts()
+                                        .filter(EdgeFacts::provable)
+                                        .map(facts -> facts.doors().get(door.scheme())),
+                                wantsProxy(door)))));
+        return questions;
+    }
+
+    /** What has to be proven of this node's own proxies, where the other nodes have these proofs. */
+    ListenerProofs.Question listenerQuestion(Endpoint bind, Map<NodeDoor, HopProof> proofs) {
+        Map<NodeDoor, List<String>> hosts = new TreeMap<>();
+        doors().filter(door -> wantsProxy(door)
+                        && Optional.ofNullable(proofs.get(door))
+                                .filter(HopProof::carries)
+                                .isPresent())
+                .forEach(door -> hosts.put(
+                        door,
+                        said(door).routes().stream()
+                                .filter(route -> route.gone().isEmpty()
+                                        && route.leg(door.scheme()).isPresent())
+                                .map(OfferedRoute::host)
+                                .distinct()
+                                .toList()));
+        List<Endpoint> ownEdges = own().map(said -> Endpoint.of(said.edge())).stream()
+                .flatMap(edge ->
+                        Stream.concat(resolved(edge).stream(), Stream.of(new Endpoint("127.0.0.1", edge.port()))))
+                .toList();
+        return new ListenerProofs.Question(bind, known.key(), ownEdges, hosts);
+    }
+
+    private String entryPoint(NodeDoor door) {
+        return said(door).entryPoints().of(door.scheme()).orElse("");
+    }
+
+    private NodeOffers said(NodeDoor door) {
+        return Objects.requireNonNull(offers.get(door.node()));
+    }
+}

@@ -1,0 +1,159 @@
+package org.bolabaden.outrider.discovery;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.files.StateFile;
+import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.observe.Worker;
+import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.registry.DiscoverySettings;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.traefik.HopRouters;
+
+/** Keeps {@link KnownHops} up to date and on the disk, on a thread of its own: proofs wait for nodes that may be dead. */
+final class HopProver implements AutoCloseable {
+    private static final Duration PACE = Duration.ofSeconds(1);
+    // Each node and each name may take seconds.
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
+    private static final int KEY_BYTES = 16;
+
+    private final Supplier<Configuration> files;
+    private final Supplier<Map<NodeName, NodeOffers>> offers;
+    private final Runnable changed;
+    private final HopsFile disk;
+    private final StateFile kept;
+    private final Worker worker;
+    private volatile KnownHops known;
+    private volatile Optional<String> fault = Optional.empty();
+
+    // Of the worker.
+    private final String key;
+    private final NodeNames names;
+    private final OwnerProofs owners;
+    private ListenerProofs listener;
+
+    /**
+     * Knows what an earlier process knew, and asks nothing before its start.
+     *
+     * @param offers what each node said last, this one too
+     * @param changed is run on its thread when it knows something else
+     */
+    HopProver(
+            Supplier<Configuration> files,
+            Supplier<Map<NodeName, NodeOffers>> offers,
+            Path stateDirectory,
+            Runnable changed,
+            EventSink events) {
+        this.files = files;
+        this.offers = offers;
+        this.changed = changed;
+        this.disk = HopsFile.in(stateDirectory);
+        this.kept = new StateFile(events, "after a restart, the ways to the other nodes would have to be proven anew");
+        this.known = disk.read();
+        this.key = known.key().isEmpty() ? newKey() : known.key();
+        this.names = new NodeNames(known.resolved());
+        this.owners = new OwnerProofs(known.proofs());
+        this.listener = new ListenerProofs(known.through());
+        this.worker = new Worker(
+                "discovery-hops",
+                LONGEST_TURN,
+                PACE,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
+    }
+
+    private static String newKey() {
+        byte[] random = new byte[KEY_BYTES];
+        new SecureRandom().nextBytes(random);
+        return HexFormat.of().formatHex(random);
+    }
+
+    KnownHops known() {
+        return known;
+    }
+
+    /** Why the other nodes cannot prove their ways to this one. */
+    Optional<String> fault() {
+        return fault;
+    }
+
+    Worker worker() {
+        return worker;
+    }
+
+    private Duration turn() {
+        Configuration now = files.get();
+        Optional<DiscoverySettings> wanted = now.settings().discovery();
+        if (wanted.isEmpty()) {
+            keepRouters(now, Optional.empty());
+            return PACE;
+        }
+        Map<NodeName, NodeOffers> said = offers.get();
+        Map<String, List<InetAddress>> resolved = names.resolve(PeerEdges.names(now.settings(), now.registry(), said));
+        publish(new KnownHops(key, resolved, known.proofs(), known.listener(), known.through(), known.faults()));
+        HopChoices choices = HopChoices.of(now.settings(), now.registry(), said, known);
+        keepRouters(now, Optional.of(choices));
+        Map<NodeDoor, OwnerProofs.Question> questions = choices.ownerQuestions();
+        Map<NodeDoor, HopProof> proofs = owners.prove(questions);
+        Endpoint bind = wanted.get().hopBind();
+        if (!bind.toString().equals(known.listener())) {
+            listener = new ListenerProofs(Set.of());
+        }
+        listener.prove(choices.listenerQuestion(bind, proofs));
+        publish(new KnownHops(key, resolved, proofs, bind.toString(), listener.through(), listener.faults()));
+        return Collections.min(List.of(PACE, owners.pause(), listener.pause()));
+    }
+
+    private void publish(KnownHops next) {
+        boolean other = !next.equals(known);
+        known = next;
+        if (other) {
+            changed.run();
+        }
+        if (other || kept.isBehind()) {
+            kept.write(() -> disk.write(next));
+        }
+    }
+
+    /** Leaves the routers as they are while this node's Traefik has not been seen. */
+    private void keepRouters(Configuration now, Optional<HopChoices> choices) {
+        List<NodeSettings.Template> templates = now.settings().templates();
+        try {
+            if (choices.filter(fleet -> !fleet.nodes().peers().isEmpty()).isEmpty()) {
+                HopRouters.remove(templates);
+            } else if (!choices.get().ownEntryPoints().isEmpty()) {
+                HopRouters.write(
+                        templates,
+                        choices.get().ownEntryPoints(),
+                        choices.get().nodes().ofAll(),
+                        now.settings()
+                                .discovery()
+                                .filter(any -> choices.get().carries())
+                                .map(DiscoverySettings::hopBind));
+            }
+            fault = Optional.empty();
+        } catch (IOException failed) {
+            fault = Optional.of("the other nodes cannot prove their way to this one: " + failed.getMessage()
+                    + "; let Outrider write into Traefik's directory");
+        }
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

@@ -1,0 +1,63 @@
+package org.bolabaden.outrider.discovery;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.NodeName;
+
+/**
+ * All that the nodes say of one host.
+ *
+ * @param routes what each node offers, with the routes that went lately
+ * @param home what each node keeps for itself
+ * @param widePriorities those of this node's routers that take hosts which they do not name
+ */
+record HostOffers(
+        Map<NodeName, List<OfferedRoute>> routes,
+        Map<NodeName, List<NodeOffers.HomeRouter>> home,
+        List<Integer> widePriorities) {
+
+    /** Of each host that a node names. */
+    static Map<String, HostOffers> byHost(NodeName self, Map<NodeName, NodeOffers> offers) {
+        List<Integer> wide = Optional.ofNullable(offers.get(self))
+                .flatMap(NodeOffers::facts)
+                .map(EdgeFacts::widePriorities)
+                .orElse(List.of());
+        Map<String, HostOffers> all = new TreeMap<>();
+        Function<String, HostOffers> of =
+                host -> all.computeIfAbsent(host, first -> new HostOffers(new TreeMap<>(), new TreeMap<>(), wide));
+        offers.forEach((node, said) -> {
+            said.routes()
+                    .forEach(route -> of.apply(route.host())
+                            .routes
+                            .computeIfAbsent(node, first -> new ArrayList<>())
+                            .add(route));
+            said.home()
+                    .forEach(router -> of.apply(router.host())
+                            .home
+                            .computeIfAbsent(node, first -> new ArrayList<>())
+                            .add(router));
+        });
+        return all;
+    }
+
+    List<OfferedRoute> routesOf(NodeName node) {
+        return routes.getOrDefault(node, List.of());
+    }
+
+    List<NodeOffers.HomeRouter> homeOf(NodeName node) {
+        return home.getOrDefault(node, List.of());
+    }
+
+    Stream<OfferedRoute> allRoutes() {
+        return routes.values().stream().flatMap(List::stream);
+    }
+
+    Stream<NodeOffers.HomeRouter> allHome() {
+        return home.values().stream().flatMap(List::stream);
+    }
+}

@@ -1,0 +1,123 @@
+package org.bolabaden.outrider.discovery;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Optional;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.HopNames;
+import org.bolabaden.outrider.registry.Hops;
+import org.bolabaden.outrider.traefik.HopRouters;
+
+/** One question to a proxy, on a connection of its own, of which only the first bytes of the answer count. Blocks for 4 s at most. */
+final class Knock {
+    private static final int CONNECT_MILLIS = 1_000;
+    private static final int ANSWER_MILLIS = 3_000;
+    private static final int STATUS_LINE = "HTTP/1.1 204".length();
+    private static final int TLS_ALERT = 21;
+    private static final int TLS_HANDSHAKE = 22;
+
+    /** How a greeting of TLS was answered. */
+    enum Reply {
+        /** By TLS: no router of ours took the connection. */
+        TLS,
+        /** By HTTP: the greeting went to HAProxy, or the PROXY header before it was not understood. */
+        HTTP,
+        /** The connection was closed without a word. */
+        CLOSED,
+        /** There was no connection, or no answer in time. */
+        NONE
+    }
+
+    private Knock() {}
+
+    /** Greets by TLS with that server name. */
+    static Reply greet(Endpoint address, String serverName) {
+        return reply(exchange(address, hello(serverName)));
+    }
+
+    /** The same behind a PROXY header with that source, an IPv4 address. */
+    static Reply greetAs(String source, Endpoint address, String serverName) {
+        byte[] from = InetAddress.ofLiteral(source).getAddress();
+        byte[] hello = hello(serverName);
+        // Version 2: the signature, "PROXY", "TCP over IPv4", the length of the addresses and ports.
+        byte[] header = HexFormat.of().parseHex("0d0a0d0a000d0a515549540a" + "21" + "11" + "000c");
+        ByteBuffer all = ByteBuffer.allocate(header.length + 2 * (from.length + Short.BYTES) + hello.length);
+        all.put(header)
+                .put(from)
+                .put(from)
+                .putShort((short) 1)
+                .putShort((short) address.port())
+                .put(hello);
+        return reply(exchange(address, all.array()));
+    }
+
+    /** The status with which HAProxy's listener answers a request with that {@link HopNames#HEADER}; 0: there is no answer. */
+    static int status(Endpoint listener, String to) {
+        String request = "GET / HTTP/1.1\r\nHost: " + HopRouters.DOOR + "\r\n" + HopNames.HEADER + ": " + to
+                + "\r\nX-Forwarded-For: " + HopRouters.MADE_UP + "\r\n" + Hops.HEADER + ": " + Hops.LAST
+                + "\r\nConnection: close\r\n\r\n";
+        return exchange(listener, request.getBytes(StandardCharsets.US_ASCII))
+                .map(bytes -> new String(bytes, StandardCharsets.US_ASCII))
+                .filter(line -> line.matches("HTTP/1[.][01] [0-9]{3}"))
+                .map(line -> Integer.parseInt(line.substring(line.indexOf(' ') + 1)))
+                .orElse(0);
+    }
+
+    private static Reply reply(Optional<byte[]> answer) {
+        return answer.map(bytes -> bytes.length == 0 ? Reply.CLOSED : isTls(bytes[0]) ? Reply.TLS : Reply.HTTP)
+                .orElse(Reply.NONE);
+    }
+
+    private static boolean isTls(int first) {
+        return first == TLS_ALERT || first == TLS_HANDSHAKE;
+    }
+
+    /** The beginning of the answer, with no bytes where the connection was closed; empty: there was none. */
+    private static Optional<byte[]> exchange(Endpoint address, byte[] question) {
+        try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
+            socket.setSoTimeout(ANSWER_MILLIS);
+            return Optional.of(answer(socket, question));
+        } catch (IOException unanswered) {
+            return Optional.empty();
+        }
+    }
+
+    private static byte[] answer(Socket socket, byte[] question) throws IOException {
+        byte[] beginning = {};
+        try {
+            socket.getOutputStream().write(question);
+            // Every answer of TLS ends the handshake, so the stream ends too.
+            beginning = socket.getInputStream().readNBytes(STATUS_LINE);
+            // Unread bytes would reset the connection, and Traefik logs that.
+            socket.shutdownOutput();
+            var _ = socket.getInputStream().readNBytes(1 << 16);
+        } catch (SocketException reset) {
+            // What was read until then is the answer.
+        }
+        return beginning;
+    }
+
+    /**
+     * A ClientHello (RFC 5246, 7.4.1.2) with that server name, and with the null cipher as its only offer. Every server refuses it with an
+     * alert, so it costs no signature and needs no certificate.
+     */
+    private static byte[] hello(String serverName) {
+        byte[] name = serverName.getBytes(StandardCharsets.US_ASCII);
+        HexFormat hex = HexFormat.of();
+        String extension = "0000" + sized(sized("00" + sized(hex.formatHex(name))));
+        String body = "0303" + "00".repeat(32) + "00" + sized("0000") + "0100" + sized(extension);
+        return hex.parseHex("160301" + sized("0100" + sized(body)));
+    }
+
+    /** Hexadecimal bytes behind their number in two bytes. */
+    private static String sized(String bytes) {
+        return HexFormat.of().toHexDigits((short) (bytes.length() / 2)) + bytes;
+    }
+}

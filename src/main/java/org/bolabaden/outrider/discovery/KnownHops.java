@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.discovery;
+
+import java.net.InetAddress;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * What this node knows of its ways to the other nodes. Immutable.
+ *
+ * @param key what this node's Traefik has to send to its HAProxy; empty: there is none yet
+ * @param resolved the addresses of the nodes that are given by name
+ * @param proofs for each entry point that has answered
+ * @param listener where HAProxy listened when {@code through} was found
+ * @param through the entry points that this node's Traefik reaches through its HAProxy
+ * @param faults why it does not reach others that take the PROXY protocol; not kept on disk
+ */
+record KnownHops(
+        String key,
+        Map<String, List<InetAddress>> resolved,
+        Map<NodeDoor, HopProof> proofs,
+        String listener,
+        Set<NodeDoor> through,
+        Map<NodeDoor, String> faults) {
+
+    static final KnownHops NOTHING = new KnownHops("", Map.of(), Map.of(), "", Set.of(), Map.of());
+
+    KnownHops {
+        resolved = Collections.unmodifiableMap(new TreeMap<>(resolved));
+        proofs = Collections.unmodifiableMap(new TreeMap<>(proofs));
+        through = Set.copyOf(through);
+        faults = Map.copyOf(faults);
+    }
+
+    /** The same for a node that cannot have the PROXY hop. */
+    KnownHops withoutKey() {
+        return new KnownHops("", resolved, proofs, listener, through, faults);
+    }
+
+    /** Leaves out the key. */
+    @Override
+    public String toString() {
+        return proofs + " through " + through;
+    }
+}

@@ -1,0 +1,99 @@
+package org.bolabaden.outrider.discovery;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.bolabaden.outrider.registry.DiscoveryRules;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.traefik.model.ChainResolver;
+import org.bolabaden.outrider.traefik.model.Middleware;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.Reach;
+import org.bolabaden.outrider.traefik.model.Router;
+import org.bolabaden.outrider.traefik.model.Rule;
+import org.bolabaden.outrider.traefik.model.TlsOptions;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
+
+/**
+ * Says why a router, or one of its hosts, is served by no other node, by whichever hop. Pure.
+ *
+ * @param self this node: a host with its name in it is its own
+ * @param names what services.yaml says of hosts
+ */
+record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config) {
+
+    /** Why the router stays at home, wherever it listens; empty: it need not. */
+    Optional<String> ofRouter(Router router) {
+        if (!router.enabled()) {
+            return Optional.of("Traefik found a mistake in it, and does not serve it");
+        }
+        if (router.service().endsWith("@internal") && !onlyRedirects(router)) {
+            return Optional.of("it leads to Traefik's own service " + router.service());
+        }
+        Optional<Rule> rule = router.rule();
+        if (rule.isEmpty()) {
+            return Optional.of("its rule cannot be read: " + router.ruleFault().orElse(""));
+        }
+        return ofTls(router)
+                .or(() -> Optional.of("its rule names no host that all its requests are for")
+                        .filter(any ->
+                                rule.get().hosts().isEmpty() || rule.get().reachOfAnyHost() != Reach.NOTHING));
+    }
+
+    private boolean onlyRedirects(Router router) {
+        List<String> own = router.middlewares();
+        return router.service().equals("noop@internal")
+                && ChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), own).stream()
+                        .anyMatch(Middleware::redirects);
+    }
+
+    /** Why no other node can stand in for the router's TLS; empty: it can. */
+    Optional<String> ofTls(Router router) {
+        return router.tlsOptions()
+                .flatMap(name -> Optional.ofNullable(config.tlsOptions().get(name))
+                        .map(LocalOnlyRules::fault)
+                        .orElseGet(() -> Optional.of(
+                                        "are not in a file beside Outrider's, so they may ask for a client certificate")
+                                .filter(any -> router.hasOwnTlsOptions()))
+                        .map(why -> "its TLS options " + name + " " + why));
+    }
+
+    /** Default options that merely offer to take a certificate leave every site of the node open to visitors without one. */
+    static Optional<String> fault(TlsOptions options) {
+        boolean optional = options.name().equals(TlsOptions.DEFAULT)
+                && options.definition()
+                        .at("clientAuth", "clientAuthType")
+                        .text()
+                        .matches("RequestClientCert|VerifyClientCertIfGiven");
+        if (options.asksForClientCertificate() && !optional) {
+            return Optional.of("ask for a client certificate, which another node cannot pass on");
+        }
+        return Optional.of(options.unknownKeys())
+                .filter(keys -> !keys.isEmpty())
+                .map(keys -> "have a key that Outrider does not know (" + String.join(", ", keys) + ")");
+    }
+
+    /** Why that host is each node's own; empty: it is not. The other hosts of its rule are shared all the same. */
+    Optional<String> ofHost(String host) {
+        if (!OfferLimits.isFullName(host)) {
+            return Optional.of(host + " is no full host name");
+        }
+        if (hasNodeName(host)) {
+            return Optional.of(host + " has this node's name in it");
+        }
+        return names.takes(host)
+                ? Optional.empty()
+                : Optional.of("discovery.names in services.yaml leaves " + host + " to each node");
+    }
+
+    /** {@code dozzle.node1.example.org} and {@code node1.example.org}, but not all of a domain that a node is called. */
+    private boolean hasNodeName(String host) {
+        String name = self.value().toLowerCase(Locale.ROOT);
+        List<String> labels = List.of(name.split("\\.", -1));
+        boolean isDomain = labels.size() == 2;
+        return !isDomain
+                && !HostName.isAddress(name)
+                && List.of(host.split("\\.", -1)).contains(labels.getFirst());
+    }
+}

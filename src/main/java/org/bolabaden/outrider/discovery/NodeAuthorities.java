@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.discovery;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.files.AtomicFile;
+import org.bolabaden.outrider.registry.DiscoverySettings;
+import org.bolabaden.outrider.registry.NodeSettings;
+
+/**
+ * The certificates of {@code discovery.ca_file} for the proxies, whose containers may see no other directory than that of their rendered
+ * file. Traefik gets them as text in its file, and HAProxy gets a copy beside its file. Safe for use by several threads.
+ */
+final class NodeAuthorities {
+    private static final String COPY = "outrider-nodes.pem";
+    // A private key in the same file goes nowhere.
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\s]++-----END CERTIFICATE-----");
+
+    private List<Object> stamp = List.of();
+    private String text = "";
+
+    /** The certificates as PEM text; empty: there is no such file. One that cannot be read for a moment keeps its last text. */
+    synchronized String text(NodeSettings settings) {
+        Optional<Path> file = settings.discovery().flatMap(DiscoverySettings::caFile);
+        if (file.isEmpty()) {
+            return "";
+        }
+        try {
+            List<Object> now = List.of(file.get(), Files.getLastModifiedTime(file.get()), Files.size(file.get()));
+            if (!now.equals(stamp)) {
+                text = CERTIFICATE
+                        .matcher(Files.readString(file.get(), StandardCharsets.ISO_8859_1))
+                        .results()
+                        .map(found -> found.group().replace("\r", "") + "\n")
+                        .collect(Collectors.joining());
+                stamp = now;
+            }
+        } catch (IOException unreadable) {
+            // The checks of all discovered backends say so.
+        }
+        return text;
+    }
+
+    /** Where HAProxy's copy is; empty: there is no {@code ca_file}, or no file for HAProxy. */
+    static Optional<Path> copy(NodeSettings settings) {
+        return settings.discovery()
+                .flatMap(DiscoverySettings::caFile)
+                .flatMap(any -> OwnEdgeFacts.haproxyFile(settings))
+                .map(rendered -> rendered.toAbsolutePath().resolveSibling(COPY));
+    }
+
+    /**
+     * Writes HAProxy's copy where it differs.
+     *
+     * @throws IOException when it cannot be written, or there is no certificate for it
+     */
+    static void keepCopy(NodeSettings settings, String text) throws IOException {
+        Optional<Path> copy = copy(settings);
+        if (copy.isPresent() && text.isEmpty()) {
+            throw new IOException("discovery.ca_file cannot be read, or has no certificate");
+        }
+        if (copy.isPresent()
+                && !(Files.exists(copy.get()) && Files.readString(copy.get()).equals(text))) {
+            try (AtomicFile.Pending pending =
+                    AtomicFile.prepare(copy.get(), text.getBytes(StandardCharsets.US_ASCII))) {
+                pending.commit();
+            }
+        }
+    }
+}

@@ -1,0 +1,199 @@
+package org.bolabaden.outrider.discovery;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.EntryPoints;
+import org.bolabaden.outrider.traefik.model.Passage;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.Router;
+import org.bolabaden.outrider.traefik.model.Rule;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.traefik.model.TraefikService;
+
+/** Sorts the routers of one configuration into those that are offered and those that stay at home. Used once. */
+final class OfferCollector {
+    private final LocalOnlyRules local;
+    private final EntryPoints names;
+    private final List<DoorRouters> doors;
+    private final Instant now;
+    private final Map<String, OfferedRoute> offered = new LinkedHashMap<>();
+    private final List<AtHome> home = new ArrayList<>();
+    private final Set<String> closed = new TreeSet<>();
+    private final Map<String, URI> containers = new HashMap<>();
+
+    OfferCollector(LocalOnlyRules local, EntryPoints names, List<DoorRouters> doors, Instant now) {
+        this.local = local;
+        this.names = names;
+        this.doors = doors;
+        this.now = now;
+    }
+
+    OfferRules.Judged of(TraefikConfig config) {
+        // A child router goes where its root goes.
+        List<Router> roots = config.http().routers().values().stream()
+                .filter(router -> router.parentRefs().isEmpty())
+                .toList();
+        roots.stream()
+                .filter(router -> router.enabled() && local.ofTls(router).isPresent())
+                .forEach(router -> closed.addAll(hosts(router)));
+        roots.stream()
+                .filter(router -> door(router).isPresent() || !hasTwinAtDoor(router, roots))
+                .forEach(this::judge);
+        List<Integer> wide = doors.stream()
+                .flatMap(DoorRouters::widePriorities)
+                .distinct()
+                .sorted()
+                .toList();
+        return new OfferRules.Judged(List.copyOf(offered.values()), home, closed, containers, wide);
+    }
+
+    /** Traefik splits a router by its entry points. The part for another entry point is not worth a line. */
+    private boolean hasTwinAtDoor(Router router, List<Router> roots) {
+        return !router.name().equals(router.shortName())
+                && roots.stream()
+                        .anyMatch(other -> other.shortName().equals(router.shortName())
+                                && door(other).isPresent());
+    }
+
+    private void judge(Router router) {
+        Optional<String> whole = whyAtHome(router);
+        if (whole.isPresent()) {
+            keep(router, hosts(router), whole.get());
+            return;
+        }
+        for (String host : hosts(router)) {
+            whyAtHome(router, host)
+                    .ifPresentOrElse(
+                            why -> keep(router, Set.of(host), why),
+                            () -> offer(router, host, door(router).orElseThrow()));
+        }
+    }
+
+    private Optional<String> whyAtHome(Router router) {
+        Optional<DoorRouters> door = door(router);
+        return local.ofRouter(router)
+                .or(() -> door.isEmpty() ? Optional.of(elsewhere(router)) : Optional.empty())
+                .or(() -> door.flatMap(DoorRouters::runsOnlyOnce)
+                        .map(middleware ->
+                                "the entry point's middleware " + middleware.name() + " would change the request at"
+                                        + " both nodes; give it to the routers in place of the entry point"));
+    }
+
+    private Optional<String> whyAtHome(Router router, String host) {
+        return local.ofHost(host)
+                .or(() -> Optional.of("another router for " + host + " has TLS options that keep it at home")
+                        .filter(any -> closed.contains(host)))
+                .or(() -> Optional.of(
+                                "other nodes cannot take over its rule, expected printable ASCII and regular expressions that Traefik knows")
+                        .filter(any -> restricted(router, host).isEmpty() || !OfferLimits.isName(router.shortName())));
+    }
+
+    private String elsewhere(Router router) {
+        boolean tls = router.tlsOptions().isPresent();
+        return "it listens at " + String.join(", ", router.entryPoints()) + (tls ? " with TLS" : " without TLS")
+                + ", where visitors of other nodes do not arrive"
+                + names.of(tls ? EdgeScheme.HTTPS : EdgeScheme.HTTP)
+                        .map(name -> ", expected " + name)
+                        .orElse("; traefik." + (tls ? "https" : "http")
+                                + "_entrypoint in watcher.yaml names the entry point for visitors");
+    }
+
+    private void keep(Router router, Set<String> hosts, String why) {
+        List<NodeOffers.HomeRouter> routers = door(router).stream()
+                .flatMap(door -> hosts.stream()
+                        .map(host -> new NodeOffers.HomeRouter(
+                                host,
+                                router.priority(),
+                                restricted(router, host)
+                                        .filter(any -> local.ofHost(host).isEmpty())
+                                        .orElse(""),
+                                Set.of(door.scheme()))))
+                .toList();
+        home.add(new AtHome(
+                router.shortName(),
+                router.ruleText(),
+                why,
+                router.enabled() ? List.copyOf(hosts) : List.of(),
+                routers));
+    }
+
+    private void offer(Router router, String host, DoorRouters door) {
+        OfferedLeg leg = door.leg(router, host, other -> isOffered(other, host));
+        List<Passage> passages = door.passages(router);
+        TraefikService target = passages.getFirst().services().stream()
+                .findFirst()
+                .orElse(TraefikService.unknown(Protocol.HTTP, router.shortName()));
+        Rule rule = router.rule().orElseThrow().restrictedTo(host);
+        OfferedRoute route = new OfferedRoute(
+                router.shortName(),
+                target.name().replaceFirst("@.*", ""),
+                target.port(),
+                rule.text(),
+                host,
+                rule instanceof Rule.Matcher,
+                CheckPath.of(rule, host)
+                        .filter(path ->
+                                OfferLimits.isPath(path) && !target.name().equals("noop@internal")),
+                HeaderHopJudge.hasLogin(passages),
+                passages.stream()
+                        .flatMap(passage -> passage.services().stream())
+                        .anyMatch(TraefikService::h2c),
+                target.sticky(),
+                legs(door.scheme(), leg),
+                now,
+                Optional.empty());
+        offered.merge(host + " " + route.rule(), route, OfferCollector::both);
+        target.firstServer()
+                .filter(any -> route.login())
+                .ifPresent(container -> containers.put(route.key(), container));
+    }
+
+    /** An entry point that redirects to HTTPS does so for the visitors of other nodes too. */
+    private Map<EdgeScheme, OfferedLeg> legs(EdgeScheme scheme, OfferedLeg leg) {
+        return scheme == EdgeScheme.HTTPS && names.redirects()
+                ? Map.of(
+                        scheme, leg, EdgeScheme.HTTP, new OfferedLeg(leg.priority(), leg.priority(), "", HopNeeds.NONE))
+                : Map.of(scheme, leg);
+    }
+
+    /** A router for HTTPS and one for HTTP with the same rule are one route. Of two for one scheme Traefik takes the higher. */
+    private static OfferedRoute both(OfferedRoute one, OfferedRoute other) {
+        Comparator<OfferedRoute> leading = Comparator.comparing(OfferedRoute::mainScheme)
+                .thenComparing(
+                        route -> -route.leg(route.mainScheme()).orElseThrow().priority());
+        OfferedRoute first = leading.compare(one, other) <= 0 ? one : other;
+        Optional<OfferedLeg> plain = Stream.of(one, other)
+                .flatMap(route -> route.leg(EdgeScheme.HTTP).stream())
+                .max(Comparator.comparingInt(OfferedLeg::priority));
+        return plain.map(leg -> first.with(EdgeScheme.HTTP, leg)).orElse(first);
+    }
+
+    private boolean isOffered(Router router, String host) {
+        return whyAtHome(router).isEmpty()
+                && hosts(router).contains(host)
+                && whyAtHome(router, host).isEmpty();
+    }
+
+    private Optional<DoorRouters> door(Router router) {
+        return doors.stream().filter(door -> door.has(router)).findFirst();
+    }
+
+    private static Set<String> hosts(Router router) {
+        return router.rule().map(Rule::hosts).orElse(Set.of());
+    }
+
+    private static Optional<String> restricted(Router router, String host) {
+        return router.rule().map(rule -> rule.restrictedTo(host).text()).filter(text -> OfferLimits.isRule(text, host));
+    }
+}

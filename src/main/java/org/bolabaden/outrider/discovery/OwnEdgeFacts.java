@@ -1,0 +1,87 @@
+package org.bolabaden.outrider.discovery;
+
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.traefik.HopRouters;
+import org.bolabaden.outrider.traefik.model.EntryPoint;
+import org.bolabaden.outrider.traefik.model.KeyTree;
+import org.bolabaden.outrider.traefik.model.TlsOptions;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
+
+/** Reads the {@link EdgeFacts} of this node from its Traefik and its settings. Pure. */
+final class OwnEdgeFacts {
+    private static final List<String> EVERY_ADDRESS = List.of("0.0.0.0/0", "::/0");
+    private static final List<String> ENCODED_CHARACTERS = List.of(
+            "allowEncodedSlash",
+            "allowEncodedBackSlash",
+            "allowEncodedNullCharacter",
+            "allowEncodedSemicolon",
+            "allowEncodedPercent",
+            "allowEncodedQuestionMark",
+            "allowEncodedHash");
+
+    private OwnEdgeFacts() {}
+
+    static EdgeFacts of(
+            NodeSettings settings,
+            TraefikConfig config,
+            NodeEdge edge,
+            OfferRules rules,
+            List<Integer> widePriorities) {
+        Map<EdgeScheme, EntryPoint> entryPoints = new EnumMap<>(EdgeScheme.class);
+        Stream.of(EdgeScheme.values())
+                .forEach(scheme -> edge.entryPoint(scheme, config).ifPresent(door -> entryPoints.put(scheme, door)));
+        Map<EdgeScheme, EdgeFacts.Door> doors = new EnumMap<>(EdgeScheme.class);
+        entryPoints.forEach((scheme, door) ->
+                doors.put(scheme, door(door, new HeaderHopJudge(rules.names(), rules.nodes(), door).guards(config))));
+        boolean provable = HopRouters.canBeWritten(settings.templates());
+        return new EdgeFacts(
+                provable,
+                provable
+                        && haproxyFile(settings).isPresent()
+                        && entryPoints.values().stream().allMatch(OwnEdgeFacts::knowsItsVisitors),
+                widePriorities,
+                config.tlsOptions().values().stream()
+                        .filter(options -> LocalOnlyRules.fault(options).isEmpty())
+                        .map(TlsOptions::name)
+                        .toList(),
+                doors);
+    }
+
+    /** The file in which the PROXY hop stands; empty: Outrider drives no HAProxy with such a file. */
+    static Optional<Path> haproxyFile(NodeSettings settings) {
+        return settings.templates().stream()
+                .filter(template -> template.input().equals("builtin:haproxy-tcp")
+                        && settings.haproxy().socket().isPresent())
+                .map(NodeSettings.Template::output)
+                .findFirst();
+    }
+
+    /** HAProxy takes the last address in X-Forwarded-For for the visitor's. That holds only if no visitor can choose it. */
+    private static boolean knowsItsVisitors(EntryPoint door) {
+        return !door.notAppendXForwardedFor() && !door.proxyProtocol().insecure();
+    }
+
+    private static EdgeFacts.Door door(EntryPoint door, List<String> guards) {
+        KeyTree encoded = door.encodedCharacters();
+        return new EdgeFacts.Door(
+                ranges(door.forwardedHeaders()),
+                ranges(door.proxyProtocol()),
+                guards,
+                ENCODED_CHARACTERS.stream()
+                        .filter(key -> encoded.exists() && !encoded.at(key).exists())
+                        .toList(),
+                door.tlsOptions().orElse(""));
+    }
+
+    /** The addresses that are trusted, as ranges. */
+    static List<String> ranges(EntryPoint.Trust trust) {
+        return trust.insecure() ? EVERY_ADDRESS : trust.trustedIps();
+    }
+}

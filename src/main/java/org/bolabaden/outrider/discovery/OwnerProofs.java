@@ -1,0 +1,90 @@
+package org.bolabaden.outrider.discovery;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.traefik.HopRouters;
+
+/** Tries the ways to the other nodes' entry points, each when its {@link ProofSchedule} says so. For one thread, which it blocks. */
+final class OwnerProofs {
+    private static final String OTHER_SOURCE = "192.0.2.78";
+
+    private final Map<NodeDoor, Watched> watched = new TreeMap<>();
+
+    /**
+     * What a try depends on. When it changes, the way is tried at once.
+     *
+     * @param address where the entry point is
+     * @param door how its node says that it is set; empty: the node has no routers for proofs
+     * @param wantsProxy whether both nodes are set up for the PROXY hop
+     */
+    record Question(Endpoint address, Optional<EdgeFacts.Door> door, boolean wantsProxy) {}
+
+    private record Watched(Optional<Question> question, ProofSchedule schedule, long due) {}
+
+    /** Begins with what an earlier process has proven. */
+    OwnerProofs(Map<NodeDoor, HopProof> known) {
+        known.forEach((door, proof) ->
+                watched.put(door, new Watched(Optional.empty(), ProofSchedule.of(Optional.of(proof)), 0)));
+    }
+
+    /** Makes the tries that are due, forgets all other ways, and returns the proofs that count. */
+    Map<NodeDoor, HopProof> prove(Map<NodeDoor, Question> questions) {
+        watched.keySet().retainAll(questions.keySet());
+        questions.forEach(
+                (door, question) -> watched.put(door, next(Optional.ofNullable(watched.get(door)), question)));
+        Map<NodeDoor, HopProof> proofs = new TreeMap<>();
+        watched.forEach((door, one) -> one.schedule().proof().ifPresent(proof -> proofs.put(door, proof)));
+        return proofs;
+    }
+
+    /** The time until the next try is due. */
+    Duration pause() {
+        return Duration.ofNanos(watched.values().stream()
+                .mapToLong(one -> one.due() - System.nanoTime())
+                .min()
+                .orElse(Long.MAX_VALUE));
+    }
+
+    private static Watched next(Optional<Watched> before, Question question) {
+        Optional<Watched> same = before.filter(last -> last.question().equals(Optional.of(question)));
+        if (same.filter(last -> last.due() - System.nanoTime() > 0).isPresent()) {
+            return same.get();
+        }
+        ProofSchedule known = same.map(Watched::schedule)
+                .orElseGet(() ->
+                        ProofSchedule.of(before.flatMap(last -> last.schedule().proof())
+                                .filter(proof -> proof.address().equals(question.address()))));
+        ProofSchedule schedule = question.door().isEmpty()
+                ? ProofSchedule.of(Optional.of(HopProof.assumed(question.address())))
+                : known.after(attempt(question.address(), question.wantsProxy()), question.wantsProxy());
+        return new Watched(
+                Optional.of(question),
+                schedule,
+                System.nanoTime() + schedule.pause().toNanos());
+    }
+
+    /**
+     * Asks {@link HopRouters}. A closed connection says yes only between two that were answered, since a port that Docker publishes closes
+     * every connection while its container is away.
+     */
+    static Optional<HopProof> attempt(Endpoint address, boolean wantsProxy) {
+        if (!answers(address)) {
+            return Optional.empty();
+        }
+        boolean door = Knock.greet(address, HopRouters.DOOR) == Knock.Reply.CLOSED;
+        boolean asNode = door && Knock.greet(address, HopRouters.NODE) == Knock.Reply.CLOSED;
+        boolean carries = door
+                && wantsProxy
+                && Knock.greetAs(HopRouters.MADE_UP, address, HopRouters.SOURCE) == Knock.Reply.CLOSED
+                && Knock.greetAs(OTHER_SOURCE, address, HopRouters.SOURCE) == Knock.Reply.TLS;
+        return Optional.of(new HopProof(address, door, asNode, carries)).filter(any -> !door || answers(address));
+    }
+
+    private static boolean answers(Endpoint address) {
+        Knock.Reply reply = Knock.greet(address, HopRouters.SOURCE);
+        return reply == Knock.Reply.TLS || reply == Knock.Reply.HTTP;
+    }
+}

@@ -1,0 +1,88 @@
+package org.bolabaden.outrider.discovery;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.PeerList;
+import org.bolabaden.outrider.registry.Registry;
+
+/**
+ * Checks where a peer says that its Traefik is. This node's Traefik would send visitors there, so an edge on the loopback or on a third
+ * machine would open that to them. An edge counts only if it is at an address or a name that this node's own configuration gives the
+ * peer, or if both resolve to the same addresses. Pure.
+ *
+ * @param resolved the addresses of host names
+ */
+record PeerEdges(NodeSettings settings, Registry registry, Map<String, List<InetAddress>> resolved) {
+
+    /** The host names that have to be resolved: of the nodes' addresses, and for edges that are written differently. */
+    static Set<String> names(NodeSettings settings, Registry registry, Map<NodeName, NodeOffers> offers) {
+        PeerEdges unresolved = new PeerEdges(settings, registry, Map.of());
+        Set<String> names = new TreeSet<>(Set.of(NodeAddresses.ownHost(settings, registry)));
+        PeerList.of(settings, registry)
+                .forEach((node, url) -> NodeAddresses.hosts(node, url, registry).forEach(names::add));
+        offers.forEach((node, said) -> {
+            edges(said).map(url -> Endpoint.of(url).host()).forEach(names::add);
+            unresolved.foreign(node, said).ifPresent(any -> names.add(node.value()));
+        });
+        names.removeIf(HostName::isAddress);
+        return names;
+    }
+
+    /** The offers without those of peers whose edge is not their own. */
+    Map<NodeName, NodeOffers> accepted(Map<NodeName, NodeOffers> offers) {
+        NodeName self = registry.nameOf(settings.node());
+        Map<NodeName, NodeOffers> accepted = new TreeMap<>(offers);
+        accepted.entrySet()
+                .removeIf(one -> !one.getKey().equals(self)
+                        && foreign(one.getKey(), one.getValue()).isPresent());
+        return accepted;
+    }
+
+    /** One line for each node whose edge is refused, this one included. */
+    List<String> refusals(Map<NodeName, NodeOffers> offers) {
+        return offers.entrySet().stream()
+                .flatMap(one -> foreign(one.getKey(), one.getValue()).map(url -> refusal(one.getKey(), url)).stream())
+                .toList();
+    }
+
+    private String refusal(NodeName node, URI url) {
+        return "no other node serves the containers of " + node + ": its edge " + url + " is not at its address ("
+                + String.join(", ", hosts(node)) + "); correct discovery.edge in the watcher.yaml of " + node
+                + ", or its address under nodes: in services.yaml";
+    }
+
+    private Optional<URI> foreign(NodeName node, NodeOffers said) {
+        return edges(said).filter(url -> !isOf(node, Endpoint.of(url).host())).findFirst();
+    }
+
+    private boolean isOf(NodeName node, String host) {
+        List<String> own = hosts(node);
+        List<InetAddress> there = NodeAddresses.addresses(Stream.of(host), resolved);
+        return own.stream().anyMatch(host::equalsIgnoreCase)
+                || (!there.isEmpty()
+                        && NodeAddresses.addresses(own.stream(), resolved).containsAll(there));
+    }
+
+    private List<String> hosts(NodeName node) {
+        Stream<String> addresses = Optional.ofNullable(
+                        PeerList.of(settings, registry).get(node))
+                .map(url -> NodeAddresses.hosts(node, url, registry))
+                .orElseGet(() -> Stream.of(NodeAddresses.ownHost(settings, registry)));
+        return Stream.concat(addresses, Stream.of(node.value())).distinct().toList();
+    }
+
+    private static Stream<URI> edges(NodeOffers said) {
+        return Stream.concat(Stream.of(said.edge()), said.plainEdge().stream());
+    }
+}

@@ -1,0 +1,63 @@
+package org.bolabaden.outrider.discovery;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Which proof of one way counts, and when the way is tried next. Pure.
+ *
+ * <p>A better result counts at once. A worse one has to repeat itself, since a Traefik that starts has none of our routers for a moment.
+ * A node that does not answer changes nothing: its containers are judged by their checks.
+ *
+ * @param proof the one that counts; empty: there is none yet
+ * @param doubts how many results in a row were worse than that
+ * @param misses how many tries in a row left something to wish for
+ */
+record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
+    // With our routers in place a result is clear. Without them Traefik may only be late: it takes a file up to 2 s
+    // after the last one.
+    private static final int CLEAR_DOUBTS = 2;
+    private static final int UNCLEAR_DOUBTS = 10;
+    private static final int QUICK_TRIES = 12;
+    private static final Duration QUICKLY = Duration.ofMillis(250);
+    private static final Duration DOUBTING = Duration.ofMillis(500);
+    private static final Duration WHILE_LACKING = Duration.ofSeconds(30);
+    // Traefik 3.0 logs an error for each try.
+    private static final Duration WHILE_WELL = Duration.ofMinutes(5);
+
+    static ProofSchedule of(Optional<HopProof> proof) {
+        return new ProofSchedule(proof, 0, 0);
+    }
+
+    /**
+     * The same after a try.
+     *
+     * @param found empty: the node did not answer
+     * @param wantsProxy whether both nodes are set up for the PROXY hop
+     */
+    ProofSchedule after(Optional<HopProof> found, boolean wantsProxy) {
+        if (found.isEmpty()) {
+            return new ProofSchedule(proof, 0, misses + 1);
+        }
+        HopProof seen = found.get();
+        boolean doubted = proof.filter(seen::isWorseThan).isPresent()
+                && doubts + 1 < (seen.door() ? CLEAR_DOUBTS : UNCLEAR_DOUBTS);
+        if (doubted) {
+            return new ProofSchedule(proof, doubts + 1, misses);
+        }
+        boolean well = seen.door() && seen.asNode() && (seen.carries() || !wantsProxy);
+        return new ProofSchedule(found, 0, well ? 0 : misses + 1);
+    }
+
+    /** The time until the next try. It doubles while something is lacking. */
+    Duration pause() {
+        if (doubts > 0) {
+            return DOUBTING;
+        }
+        if (misses == 0) {
+            return WHILE_WELL;
+        }
+        Duration grown = QUICKLY.multipliedBy(1L << Math.clamp(misses - QUICK_TRIES, 0, QUICK_TRIES));
+        return grown.compareTo(WHILE_LACKING) < 0 ? grown : WHILE_LACKING;
+    }
+}

@@ -1,0 +1,141 @@
+package org.bolabaden.outrider.discovery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.observe.PrintableText;
+import org.bolabaden.outrider.registry.EdgeScheme;
+
+/**
+ * An {@link OfferedRoute} as JSON. The flat fields are those that the release with the hop by headers alone reads and writes. {@code legs}
+ * has the same for each scheme, with its {@link HopNeeds}.
+ */
+final class RouteJson {
+    private static final int LONGEST_CAUSE = 2_000;
+
+    private RouteJson() {}
+
+    static void write(OfferedRoute route, ObjectNode into) {
+        into.put("host", route.host())
+                .put("router", route.router())
+                .put("service", route.service())
+                .put("port", route.port())
+                .put("rule", route.rule())
+                .put("whole", route.whole())
+                .put("path", route.path().orElse("/"))
+                .put(
+                        "priority",
+                        route.legs().values().stream()
+                                .mapToInt(OfferedLeg::priority)
+                                .min()
+                                .orElseThrow())
+                .put("secure", route.leg(EdgeScheme.HTTPS).isPresent())
+                .put("plain", route.leg(EdgeScheme.HTTP).isPresent())
+                .put("login", route.login())
+                .put("http2", route.http2())
+                .put("sticky", route.sticky())
+                .put("since", route.since().toString());
+        route.allowed().forEach(into.putArray("allowed")::add);
+        route.gone().ifPresent(gone -> into.put("gone", gone.toString()));
+        if (route.path().isEmpty()) {
+            into.put("conditional", true);
+        }
+        ObjectNode legs = into.putObject("legs");
+        route.legs().forEach((scheme, leg) -> write(leg, legs.putObject(scheme.word())));
+    }
+
+    /** Leaves out what is as usual: a node may have thousands of routes. */
+    private static void write(OfferedLeg leg, ObjectNode into) {
+        HopNeeds needs = leg.needs();
+        into.put("priority", leg.priority());
+        if (leg.highest() != leg.priority()) {
+            into.put("highest", leg.highest());
+        }
+        if (!leg.tlsOptions().isEmpty()) {
+            into.put("tls_options", leg.tlsOptions());
+        }
+        if (!needs.equals(HopNeeds.NONE)) {
+            into.put("needs", needs.level().name().toLowerCase(Locale.ROOT))
+                    .put("door", needs.door())
+                    .put("cause", needs.cause())
+                    .put("certain", needs.certain())
+                    .put("excused", needs.excused());
+            needs.allowed().forEach(into.putArray("allowed")::add);
+            needs.repeated().forEach(into.putArray("repeated")::add);
+        }
+    }
+
+    /** Empty where the JSON describes no route that may stand in a proxy's configuration. */
+    static Optional<OfferedRoute> read(JsonNode from) {
+        try {
+            OfferedRoute route = new OfferedRoute(
+                    from.path("router").asText(),
+                    from.path("service").asText(),
+                    from.path("port").asInt(),
+                    from.path("rule").asText(),
+                    from.path("host").asText(),
+                    from.path("whole").asBoolean(),
+                    Optional.of(from.path("path").asText("/"))
+                            .filter(path -> !from.path("conditional").asBoolean()),
+                    from.path("login").asBoolean(),
+                    from.path("http2").asBoolean(),
+                    from.path("sticky").asBoolean(),
+                    legs(from),
+                    Instant.parse(from.path("since").asText()),
+                    from.has("gone")
+                            ? Optional.of(Instant.parse(from.path("gone").asText()))
+                            : Optional.empty());
+            return Optional.of(route).filter(OfferLimits::canBe);
+        } catch (IllegalArgumentException | DateTimeException nonsense) {
+            return Optional.empty();
+        }
+    }
+
+    private static Map<EdgeScheme, OfferedLeg> legs(JsonNode route) {
+        Map<EdgeScheme, OfferedLeg> legs = new EnumMap<>(EdgeScheme.class);
+        int priority = route.path("priority").asInt();
+        for (EdgeScheme scheme : EdgeScheme.values()) {
+            if (route.path("legs").has(scheme.word())) {
+                legs.put(scheme, leg(route.path("legs").path(scheme.word())));
+            } else if (!route.has("legs")
+                    && route.path(scheme == EdgeScheme.HTTPS ? "secure" : "plain")
+                            .asBoolean()) {
+                legs.put(
+                        scheme,
+                        new OfferedLeg(
+                                priority, priority, "", HopNeeds.unjudged(OffersJson.texts(route.path("allowed")))));
+            }
+        }
+        return legs;
+    }
+
+    private static OfferedLeg leg(JsonNode from) {
+        int priority = from.path("priority").asInt();
+        return new OfferedLeg(
+                priority,
+                from.path("highest").asInt(priority),
+                from.path("tls_options").asText(),
+                new HopNeeds(
+                        level(from.path("needs").asText("nothing")),
+                        OffersJson.texts(from.path("allowed")),
+                        OffersJson.texts(from.path("repeated")),
+                        from.path("door").asBoolean(),
+                        PrintableText.line(from.path("cause").asText(), LONGEST_CAUSE),
+                        from.path("certain").asBoolean(),
+                        from.path("excused").asBoolean()));
+    }
+
+    /** A need of a later release is taken for the strictest one. */
+    private static HopNeeds.Level level(String word) {
+        return switch (word) {
+            case "nothing" -> HopNeeds.Level.NOTHING;
+            case "forwarded" -> HopNeeds.Level.FORWARDED;
+            default -> HopNeeds.Level.ADDRESS;
+        };
+    }
+}

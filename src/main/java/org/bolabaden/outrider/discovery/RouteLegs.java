@@ -1,0 +1,122 @@
+package org.bolabaden.outrider.discovery;
+
+import java.net.URI;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.Forwarding;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.RouteLeg;
+
+/**
+ * Decides for one route at one entry point which owners this node may pass its requests on to, and by which hop. Pure.
+ *
+ * <p>A route goes by one hop to all its owners: by the PROXY hop where that reaches every owner that can be reached at all, or where the
+ * hop by headers does not either.
+ */
+record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOffers host) {
+
+    /** Empty where no owner serves that scheme, or this node has no container and may reach no owner. */
+    Optional<RouteLeg> leg() {
+        List<NodeName> proxy =
+                others().filter(node -> hops.goesByProxy(door(node))).toList();
+        List<NodeName> headers =
+                others().filter(node -> whyNotByHeaders(node).isEmpty()).toList();
+        boolean byProxy = !proxy.isEmpty() && (proxy.containsAll(headers) || !headers.containsAll(proxy));
+        List<NodeName> reached = byProxy ? proxy : headers;
+        RouterPriorities priorities = priorities();
+        return Stream.concat(reached.stream(), Stream.of(hops.self()))
+                .flatMap(node -> offered(node).stream())
+                .findFirst()
+                .map(first -> new RouteLeg(
+                        scheme,
+                        priorities.below(shared),
+                        priorities.above(shared),
+                        tlsOptions(first),
+                        first.needs().terms(),
+                        priorities.guard(shared),
+                        edges(reached),
+                        !byProxy ? RouteLeg.Way.HEADERS : isPool() ? RouteLeg.Way.PROXY_POOL : RouteLeg.Way.PROXY));
+    }
+
+    /** Where there is no {@link #leg}: why visitors do not get the route from this node. */
+    Optional<Unserved> unserved() {
+        return others().filter(node -> !shared.isGone() && !shared.apart().containsKey(hops.self()))
+                .flatMap(node -> whyNotByHeaders(node).map(why -> new Unserved(closed(), node, why)).stream())
+                .findFirst();
+    }
+
+    private Forwarding.Closed closed() {
+        return new Forwarding.Closed(
+                shared.route().host(),
+                shared.route().rule(),
+                scheme,
+                priorities().below(shared));
+    }
+
+    /** The other owners with that scheme, the oldest first, so that a new twin changes nothing for the first. */
+    private Stream<NodeName> others() {
+        return shared.owners().entrySet().stream()
+                .sorted(Comparator.comparing(owner -> owner.getValue().since()))
+                .map(Map.Entry::getKey)
+                .filter(node -> !node.equals(hops.self())
+                        && offered(node).isPresent()
+                        && hops.edge(door(node)).isPresent());
+    }
+
+    private Optional<OfferedLeg> offered(NodeName node) {
+        return Optional.ofNullable(shared.owners().get(node)).flatMap(route -> route.leg(scheme));
+    }
+
+    private Optional<String> whyNotByHeaders(NodeName node) {
+        return hops.whyNotByHeaders(door(node), offered(node).orElseThrow().needs());
+    }
+
+    private Map<NodeName, URI> edges(List<NodeName> reached) {
+        Map<NodeName, URI> edges = new LinkedHashMap<>();
+        reached.forEach(node -> edges.put(node, hops.edge(door(node)).orElseThrow()));
+        return edges;
+    }
+
+    /** Nodes that had the route lately count too, so that the restart of a twin reloads no HAProxy. A cookie takes a pool from the start. */
+    private boolean isPool() {
+        long claims = host.routes().entrySet().stream()
+                .filter(one -> !one.getKey().equals(hops.self())
+                        && one.getValue().stream().anyMatch(shared.route()::isUnderSameRule))
+                .count();
+        return claims > 1 || shared.route().sticky();
+    }
+
+    /**
+     * The TLS options that this node's routers have to name. Where two routers of a host differ, Traefik gives both its default. So they are
+     * those of this node's own label for the host, else the owner's if this node has options of that name.
+     */
+    private Optional<String> tlsOptions(OfferedLeg owner) {
+        List<String> known =
+                hops.own().flatMap(NodeOffers::facts).map(EdgeFacts::tlsOptions).orElse(List.of());
+        String usual = Optional.of(hops.ownDoor(scheme).tlsOptions())
+                .filter(name -> !name.isEmpty())
+                .orElse("default");
+        return Stream.concat(
+                        host.routesOf(hops.self()).stream()
+                                .filter(route -> route.gone().isEmpty())
+                                .flatMap(route -> route.leg(scheme).stream()),
+                        Stream.of(owner))
+                .map(OfferedLeg::tlsOptions)
+                .filter(name -> name.equals("default") || known.contains(name))
+                .findFirst()
+                .filter(name -> !name.equals(usual));
+    }
+
+    private RouterPriorities priorities() {
+        return RouterPriorities.of(hops.self(), scheme, host);
+    }
+
+    private NodeDoor door(NodeName node) {
+        return new NodeDoor(node, scheme);
+    }
+}

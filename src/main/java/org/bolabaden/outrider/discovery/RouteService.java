@@ -1,0 +1,104 @@
+package org.bolabaden.outrider.discovery;
+
+import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.bolabaden.outrider.registry.Backend;
+import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.DiscoveredRoute;
+import org.bolabaden.outrider.registry.DiscoveryRules;
+import org.bolabaden.outrider.registry.DiscoverySettings;
+import org.bolabaden.outrider.registry.EdgeBackend;
+import org.bolabaden.outrider.registry.EntryPoints;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.RouteLeg;
+import org.bolabaden.outrider.registry.Section;
+import org.bolabaden.outrider.registry.ServedHost;
+import org.bolabaden.outrider.registry.Service;
+import org.bolabaden.outrider.registry.ServiceName;
+import org.bolabaden.outrider.traefik.model.Rule;
+
+/**
+ * Makes the service of a shared route. Its backends are this node, if it has the container, and the owners that it may reach. Pure.
+ *
+ * @param rules what services.yaml says of discovered hosts
+ * @param containers of this node that are behind a login, by the keys of their routes
+ */
+record RouteService(NodeSettings settings, DiscoveryRules rules, HopChoices hops, Map<String, URI> containers) {
+
+    Service of(SharedRoute shared, List<RouteLeg> legs) {
+        ServedHost wanted = rules.of(shared.route().host());
+        Map<BackendId, Backend> backends = new LinkedHashMap<>();
+        shared.owners().forEach((node, own) -> {
+            if (node.equals(hops.self())
+                    || legs.stream().anyMatch(leg -> leg.edges().containsKey(node))) {
+                Backend backend = backend(shared.name(), node, own, wanted);
+                backends.putIfAbsent(backend.id(), backend);
+            }
+        });
+        return new Service(
+                shared.name(),
+                Section.HTTP,
+                List.of(),
+                OptionalInt.empty(),
+                wanted.balance(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                wanted.maintenance(),
+                List.copyOf(backends.values()),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.of(route(shared, legs)));
+    }
+
+    private Backend backend(ServiceName name, NodeName node, OfferedRoute own, ServedHost wanted) {
+        NodeOffers said = Objects.requireNonNull(hops.offers().get(node));
+        boolean here = node.equals(hops.self());
+        Backend through = EdgeBackend.of(
+                new EdgeBackend.Asked(
+                        name,
+                        own.host(),
+                        own.path(),
+                        own.leg(own.mainScheme()).orElseThrow().needs().terms(),
+                        own.login(),
+                        wanted.check()
+                                .filter(check -> own.path().isPresent()
+                                        && takes(own, check.request().path()))),
+                node,
+                here,
+                said.edge(own.mainScheme()).orElse(said.edge()),
+                settings.discovery().flatMap(DiscoverySettings::caFile),
+                rules.schedule());
+        return Optional.ofNullable(containers.get(own.key()))
+                .filter(container -> here)
+                .map(container -> EdgeBackend.asking(through, container))
+                .orElse(through);
+    }
+
+    private static boolean takes(OfferedRoute route, String path) {
+        return Rule.asWritten(route.rule()).answer(route.host(), path.replaceFirst("[?].*", "")) != Rule.Answer.NO;
+    }
+
+    private DiscoveredRoute route(SharedRoute shared, List<RouteLeg> legs) {
+        OfferedRoute first = shared.route();
+        return new DiscoveredRoute(
+                first.router(),
+                first.rule(),
+                first.host(),
+                first.path().orElse("/"),
+                first.login(),
+                first.http2(),
+                first.sticky(),
+                legs,
+                hops.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN),
+                shared.since(),
+                shared.contesting());
+    }
+}

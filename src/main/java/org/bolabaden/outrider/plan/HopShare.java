@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.plan;
+
+import java.util.Set;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.RouteLeg;
+import org.bolabaden.outrider.registry.Weight;
+
+/**
+ * What a node's server shall be in a pool of the PROXY hop. Pure.
+ *
+ * <p>A server that shall get no requests is drained, never put into maintenance. Its node passes on what it cannot serve, and a container
+ * that is stopping finishes its requests, as on one host. HAProxy's own check ends the sessions of a node that has gone silent.
+ *
+ * @param weight its share; zero: it is drained
+ * @param caveats those of the owner's plan; none for a node that is no owner
+ */
+public record HopShare(Weight weight, Set<ServerPlan.Caveat> caveats) {
+    private static final HopShare NO_OWNER = new HopShare(Weight.ZERO, Set.of());
+
+    public HopShare {
+        caveats = Set.copyOf(caveats);
+    }
+
+    /** The share of a node in the pool of that leg. */
+    public static HopShare of(NodeName node, ServicePlan plan, RouteLeg leg) {
+        return plan.servers().stream()
+                .filter(server ->
+                        server.backend().node().equals(node) && leg.edges().containsKey(node))
+                .findFirst()
+                .map(server -> new HopShare(
+                        server.admin() == ServerPlan.Admin.READY ? server.weight() : Weight.ZERO, server.caveats()))
+                .orElse(NO_OWNER);
+    }
+}

@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.render;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.AddressTerms;
+import org.bolabaden.outrider.registry.Hops;
+import org.bolabaden.outrider.registry.RouteLeg;
+
+/**
+ * The rules of the routers for one discovered route, by the {@link Hops} that a request has made. Each request that the route takes
+ * matches exactly one of {@link #first}, {@link #second} and {@link #last}, whatever a visitor writes into the headers.
+ *
+ * @param rule the route's own
+ * @param hosts that it takes; more than one where routes share their routers
+ * @param terms what its owners ask of requests that come from a node
+ * @param guard what this node's own label asks of them
+ * @param peers the addresses of the other nodes
+ */
+@RegisterForReflection
+public record HopRules(
+        String rule, List<String> hosts, AddressTerms terms, Optional<RouteLeg.Guard> guard, List<String> peers) {
+    static final String ONCE = header(Hops.HEADER, "1");
+    static final String TWICE = header(Hops.HEADER, Hops.LAST);
+    private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
+
+    public HopRules {
+        hosts = List.copyOf(hosts);
+        peers = List.copyOf(peers);
+    }
+
+    /** Requests of visitors, and those whose hops were counted for another host. */
+    public String first() {
+        return "(" + rule + ") && !(" + HOPPED + " && " + counted() + ")";
+    }
+
+    /** Requests that another node sent here because it believed that this node has the container. */
+    public String second() {
+        return "(" + rule + ") && " + ONCE + " && " + counted() + (terms.matter() ? " && " + accepted(terms) : "");
+    }
+
+    /** Requests that go no further: checks, second hops, and those of a node that has not taken care of the visitor's address. */
+    public String last() {
+        String ended = terms.matter() ? "(" + TWICE + " || (" + ONCE + " && !" + accepted(terms) + "))" : TWICE;
+        return "(" + rule + ") && " + ended + " && " + counted();
+    }
+
+    /** Requests that this node's own label must not get, because it would take a node for the visitor. */
+    public String refused() {
+        return guard.map(own -> "(" + rule + ") && " + HOPPED + " && " + counted() + " && !" + accepted(own.terms())
+                        + own.except().stream()
+                                .map(other -> " && !(" + other + ")")
+                                .collect(Collectors.joining()))
+                .orElse("");
+    }
+
+    /** The value of {@link Hops#FOR}. Routers that several hosts share cannot name the host, and remove the header. */
+    public String host() {
+        return hosts.size() == 1 ? hosts.getFirst() : "";
+    }
+
+    /** The hops were counted for this host. */
+    private String counted() {
+        String named = hosts.size() == 1
+                ? header(Hops.FOR, host())
+                : hosts.stream()
+                        .map(Quoting::regex)
+                        .collect(Collectors.joining("|", "HeaderRegexp(`" + Hops.FOR + "`, `^(", ")$`)"));
+        return "(" + named + " || !HeaderRegexp(`" + Hops.FOR + "`, `.`))";
+    }
+
+    /**
+     * The sender has taken care of the address. A request that claims to have the visitor's address and has a node's was misread: Traefik
+     * ignores the PROXY header of a sender that it does not trust.
+     */
+    private String accepted(AddressTerms wanted) {
+        String visitor = header(Hops.LIST, Hops.OF_VISITOR)
+                + peers.stream().map(peer -> " && !ClientIP(`" + peer + "`)").collect(Collectors.joining());
+        return Stream.of(header(Hops.LIST, wanted.ticket()), header(Hops.LIST, Hops.OF_NODE), "(" + visitor + ")")
+                .distinct()
+                .collect(Collectors.joining(" || ", "(", ")"));
+    }
+
+    static String header(String name, String value) {
+        return "Header(`" + name + "`, `" + value + "`)";
+    }
+}

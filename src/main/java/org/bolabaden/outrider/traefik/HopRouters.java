@@ -1,0 +1,109 @@
+package org.bolabaden.outrider.traefik;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.render.Quoting;
+
+/**
+ * The routers by which nodes prove their ways to each other, in a file of their own beside the rendered one.
+ *
+ * <p>They are TCP routers, because a login or an address list at the entry point would answer before any HTTP router. A connection that
+ * {@code :hop:proof} takes is closed without a word, and one that it does not take gets Traefik's answer of TLS. Each server name asks one
+ * question. No name leads to an application, and HAProxy takes the greeting of TLS that {@code :hop:listener} hands it for a bad request.
+ */
+public final class HopRouters {
+    /** Is closed at the entry points for visitors, and at no other. */
+    public static final String DOOR = "door.outrider.invalid";
+
+    /** Is closed where Traefik sees the address of a node. */
+    public static final String NODE = "node.outrider.invalid";
+
+    /** Is closed where Traefik sees {@link #MADE_UP}. */
+    public static final String SOURCE = "source.outrider.invalid";
+
+    /** Is handed to this node's HAProxy. */
+    public static final String LISTENER = "listener.outrider.invalid";
+
+    /** An address that no machine has (RFC 5737). */
+    public static final String MADE_UP = "192.0.2.77";
+
+    private static final String FILE = "outrider-hop.yaml";
+
+    private HopRouters() {}
+
+    /** Whether Outrider writes files for a Traefik, so that these routers can be among them. */
+    public static boolean canBeWritten(List<NodeSettings.Template> templates) {
+        return !ProviderFiles.rendered(templates).isEmpty();
+    }
+
+    /**
+     * Has them in Traefik's directory.
+     *
+     * @param entryPoints those for visitors
+     * @param nodes the addresses of all nodes
+     * @param listener where HAProxy listens for the PROXY hop; empty: nowhere
+     * @throws IOException when the file cannot be written
+     */
+    public static void write(
+            List<NodeSettings.Template> templates,
+            List<String> entryPoints,
+            List<String> nodes,
+            Optional<Endpoint> listener)
+            throws IOException {
+        String text = text(entryPoints, nodes, listener);
+        for (Path rendered : ProviderFiles.rendered(templates)) {
+            Path file = rendered.resolveSibling(FILE);
+            if (!Files.exists(file) || !Files.readString(file).equals(text)) {
+                ApiRouter.write(file, rendered, text, true);
+            }
+        }
+    }
+
+    /**
+     * Takes them away, if they are there.
+     *
+     * @throws IOException when the file stays
+     */
+    public static void remove(List<NodeSettings.Template> templates) throws IOException {
+        for (Path rendered : ProviderFiles.rendered(templates)) {
+            Files.deleteIfExists(rendered.resolveSibling(FILE));
+        }
+    }
+
+    private static String text(List<String> entryPoints, List<String> nodes, Optional<Endpoint> listener) {
+        String rule = Stream.concat(
+                        Stream.of("HostSNI(`" + DOOR + "`)", from(SOURCE, MADE_UP)),
+                        nodes.stream().map(node -> from(NODE, node)))
+                .collect(Collectors.joining(" || "));
+        return "# Written by Outrider: with these routers the nodes prove their ways to each other.\ntcp:\n  routers:\n"
+                + router("proof", rule, entryPoints)
+                + listener.map(any -> router("listener", "HostSNI(`" + LISTENER + "`)", entryPoints))
+                        .orElse("")
+                + "  services:\n    \":hop:proof\": {loadBalancer: {servers: []}}\n"
+                + listener.map(bind ->
+                                "    \":hop:listener\": {loadBalancer: {servers: [{address: \"" + bind + "\"}]}}\n")
+                        .orElse("");
+    }
+
+    private static String from(String name, String address) {
+        return "(HostSNI(`" + name + "`) && ClientIP(`" + address + "`))";
+    }
+
+    private static String router(String name, String rule, List<String> entryPoints) {
+        return """
+                    ":hop:%1$s":
+                      rule: "%2$s"
+                      priority: 1000000
+                      entryPoints: [%3$s]
+                      tls: {passthrough: true}
+                      service: ":hop:%1$s"
+                """.formatted(name, rule, entryPoints.stream().map(Quoting::yaml).collect(Collectors.joining(", ")));
+    }
+}
