@@ -113,6 +113,7 @@ public final class DiscoveredJson {
                                 stages.containers().notReached().stream()
                                         .map(one -> new Home(one.container(), one.label(), one.reason())),
                                 status.home().stream().map(home -> new Home(home.router(), home.rule(), home.reason())))
+                        .distinct()
                         .toList(),
                 status.on() ? applications(stages) : List.of(),
                 status.on() ? written(stages) : List.of(),

@@ -46,7 +46,7 @@ final class DoorRouters {
         List<Router> working =
                 config.http().routers().values().stream().filter(this::works).toList();
         for (Router router : working) {
-            if (isAt(router, door)) {
+            if (isAt(router, door) && !isRedirected(router)) {
                 List<Passage> passages = chains.passages(router, door.name());
                 byName.put(router.name(), new Judged(passages, judge.needs(passages)));
             }
@@ -68,6 +68,15 @@ final class DoorRouters {
                 && router.parentRefs().isEmpty()
                 && !router.provider().equals("internal")
                 && router.tlsOptions().isPresent() == (scheme == EdgeScheme.HTTPS);
+    }
+
+    /** Whether the router is here and gets no request, because the entry point redirects them all. */
+    boolean isRedirected(Router router) {
+        long redirect = door.definition()
+                .at("http", "redirections", "entryPoint", "priority")
+                .node()
+                .asLong(Long.MAX_VALUE);
+        return works(router) && isAt(router, door) && door.redirect().isPresent() && router.priority() < redirect;
     }
 
     /** Whether the node's address may lead there instead: it has the same port, or routers that visitors are not meant to reach. */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
@@ -47,9 +48,10 @@ final class OfferCollector {
         roots.stream()
                 .filter(router -> router.enabled() && local.ofTls(router).isPresent())
                 .forEach(router -> closed.addAll(hosts(router)));
-        roots.stream()
-                .filter(router -> door(router).isPresent() || !hasTwinAtDoor(router, roots))
-                .forEach(this::judge);
+        List<Router> atDoors =
+                roots.stream().filter(router -> door(router).isPresent()).toList();
+        atDoors.forEach(this::judge);
+        judgeOthers(roots.stream().filter(router -> door(router).isEmpty()), atDoors);
         List<Integer> wide = doors.stream()
                 .flatMap(DoorRouters::widePriorities)
                 .distinct()
@@ -58,12 +60,21 @@ final class OfferCollector {
         return new OfferRules.Judged(List.copyOf(offered.values()), home, closed, containers, wide);
     }
 
-    /** Traefik splits a router by its entry points. The part for another entry point is not worth a line. */
-    private boolean hasTwinAtDoor(Router router, List<Router> roots) {
-        return !router.name().equals(router.shortName())
-                && roots.stream()
-                        .anyMatch(other -> other.shortName().equals(router.shortName())
-                                && door(other).isPresent());
+    /**
+     * Two kinds are not worth a line: the part for another entry point of a router that Traefik has split, and a plain router that the
+     * entry point's redirect stands in for.
+     */
+    private void judgeOthers(Stream<Router> others, List<Router> atDoors) {
+        Set<String> split = atDoors.stream().map(Router::shortName).collect(Collectors.toSet());
+        Set<String> served =
+                atDoors.stream().flatMap(router -> hosts(router).stream()).collect(Collectors.toSet());
+        others.filter(router -> !split.contains(router.shortName()))
+                .filter(router -> !(isRedirected(router) && served.containsAll(hosts(router))))
+                .forEach(this::judge);
+    }
+
+    private boolean isRedirected(Router router) {
+        return doors.stream().anyMatch(door -> door.isRedirected(router));
     }
 
     private void judge(Router router) {
@@ -100,6 +111,9 @@ final class OfferCollector {
     }
 
     private String elsewhere(Router router) {
+        if (isRedirected(router)) {
+            return "its entry point redirects all requests, so it gets none";
+        }
         boolean tls = router.tlsOptions().isPresent();
         return "it listens at " + String.join(", ", router.entryPoints()) + (tls ? " with TLS" : " without TLS")
                 + ", where visitors of other nodes do not arrive"

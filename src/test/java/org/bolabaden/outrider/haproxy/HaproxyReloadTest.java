@@ -293,6 +293,28 @@ class HaproxyReloadTest {
         assertThat(haproxy.server(REDIS, "node248:80").weight()).isEqualTo(249);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aHaproxyThatStartedWithTheFileBeforeIsReloadedOnceItAnswers(HaproxyVersion version) throws Exception {
+        start(version, "server a:1 127.0.0.1:1");
+        HaproxyReload reload = new HaproxyReload(
+                Optional.of(haproxy.runtime()),
+                Optional.of(new MasterSocket(haproxy.masterSocket(), LIMIT)),
+                Optional.empty(),
+                commands,
+                told::add,
+                LIMIT);
+        haproxy.kill();
+        assertThat(reload.reload(template())).isInstanceOf(Outcome.Idle.class);
+        haproxy.restart();
+        String later = Files.readString(haproxy.file()) + "backend later\n  server b:2 127.0.0.1:2\n";
+        Files.writeString(haproxy.file(), later);
+
+        assertThat(reload.missing(later)).isEmpty();
+        assertThat(reload.missing(later + "backend elsewhere\n")).containsExactly("backend elsewhere");
+        assertThat(told).filteredOn(Outcome.Live.class::isInstance).hasSize(1);
+    }
+
     private void start(HaproxyVersion version, String... servers) {
         haproxy = HaproxyProcess.of(version)
                 .frontend("in", REDIS)
