@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.ways.NodeDoor;
 import org.bolabaden.outrider.registry.EdgeScheme;
 
 /** What the hop by headers changes for this node's own containers, and what keeps this node from the PROXY hop. Pure. */

@@ -7,6 +7,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.ways.HopProof;
+import org.bolabaden.outrider.discovery.ways.KnownHops;
+import org.bolabaden.outrider.discovery.ways.ListenerProofs;
+import org.bolabaden.outrider.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.discovery.ways.OwnerProofs;
 import org.bolabaden.outrider.names.HostResolver;
 import org.bolabaden.outrider.registry.AddressRange;
 import org.bolabaden.outrider.registry.EdgeScheme;
@@ -97,7 +102,13 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                         door.scheme(),
                         NodeHop.Way.HEADERS,
                         whyNoProxy(door),
-                        takesProxy(door) && known.faults().containsKey(door));
+                        isBroken(door));
+    }
+
+    private boolean isBroken(NodeDoor door) {
+        return takesProxy(door)
+                ? known.faults().containsKey(door)
+                : wantsProxy(door) && masquerades(door) && hasRoutes(door.node(), door.scheme());
     }
 
     /** Why a route with these needs may not go to that entry point by headers, with the remedies; empty: it may. */
@@ -185,7 +196,7 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     String masquerading(NodeDoor door) {
         return door.node()
                 + " sees this node under another address than the one in services.yaml, as happens when Docker's gateway"
-                + " masquerades; on " + door.node() + ", " + END_MASQUERADING;
+                + " masquerades, so its applications see that address for every visitor of this node; on " + door.node() + ", " + END_MASQUERADING;
     }
 
     /** The entry points that take the PROXY protocol from this node, for HAProxy's file. */
@@ -239,7 +250,8 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                                 said(door)
                                         .facts()
                                         .filter(EdgeFacts::provable)
-                                        .map(facts -> facts.doors().get(door.scheme())),
+                                        .map(facts -> facts.doors().get(door.scheme()))
+                                        .map(Object::toString),
                                 wantsProxy(door)))));
         return questions;
     }

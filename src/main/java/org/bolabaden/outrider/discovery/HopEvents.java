@@ -3,6 +3,7 @@ package org.bolabaden.outrider.discovery;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.discovery.ways.NodeDoor;
 import org.bolabaden.outrider.observe.Event;
 
 /** Tells when this node's hop to another node changes. Pure. */

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.discovery;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
+import org.bolabaden.outrider.discovery.ways.HopsFile;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 

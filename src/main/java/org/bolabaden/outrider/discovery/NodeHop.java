@@ -8,7 +8,7 @@ import org.bolabaden.outrider.registry.NodeName;
  * How this node passes requests on to one entry point of another node.
  *
  * @param reason why that is not the PROXY hop, with the remedy; empty: it is
- * @param broken whether both nodes are set up for the PROXY hop, and this node's own part of it does not work
+ * @param broken whether both nodes are set up for the PROXY hop, and this node's proxies or a masquerade keep it from working
  */
 public record NodeHop(NodeName node, EdgeScheme scheme, Way way, String reason, boolean broken) {
 

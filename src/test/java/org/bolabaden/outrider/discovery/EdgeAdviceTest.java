@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.bolabaden.outrider.discovery.ways.KnownHops;
 import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.registry.DiscoveryRules;
 import org.bolabaden.outrider.registry.EntryPoints;

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.bolabaden.outrider.discovery.ways.KnownHops;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.Balance;
 import org.bolabaden.outrider.registry.Check;

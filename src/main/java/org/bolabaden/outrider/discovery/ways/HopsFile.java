@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.discovery;
+package org.bolabaden.outrider.discovery.ways;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -21,15 +21,15 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeName;
 
 /** {@link KnownHops} on the disk: {@code hops.json} in the state directory. With it a restart changes no proxy's file. */
-record HopsFile(Path path) {
+public record HopsFile(Path path) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    static HopsFile in(Path stateDirectory) {
+    public static HopsFile in(Path stateDirectory) {
         return new HopsFile(stateDirectory.resolve("hops.json"));
     }
 
     /** Reads it. One that is missing or damaged has nothing, and the ways are proven anew. */
-    KnownHops read() {
+    public KnownHops read() {
         try {
             return of(JsonFile.read(path));
         } catch (IOException | IllegalArgumentException unreadable) {
@@ -42,7 +42,8 @@ record HopsFile(Path path) {
         root.path("resolved")
                 .forEachEntry((name, list) -> resolved.put(
                         name,
-                        OffersJson.texts(list).stream()
+                        list.valueStream()
+                                .map(JsonNode::asText)
                                 .map(InetAddress::ofLiteral)
                                 .toList()));
         Map<NodeDoor, HopProof> proofs = new TreeMap<>();
@@ -71,7 +72,7 @@ record HopsFile(Path path) {
     }
 
     /** Writes it whole, for its owner alone. */
-    void write(KnownHops known) throws IOException {
+    public void write(KnownHops known) throws IOException {
         ObjectNode root = JSON.createObjectNode().put("key", known.key()).put("listener", known.listener());
         ObjectNode resolved = root.putObject("resolved");
         known.resolved()

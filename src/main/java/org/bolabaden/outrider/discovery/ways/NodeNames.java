@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.discovery;
+package org.bolabaden.outrider.discovery.ways;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -14,19 +14,19 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.names.HostResolver;
 
 /** Resolves the names of nodes, each once a minute. A name that fails keeps its last addresses. For one thread, which it blocks. */
-final class NodeNames {
+public final class NodeNames {
     private static final Duration KEPT = Duration.ofMinutes(1);
     private static final Duration WHILE_UNKNOWN = Duration.ofSeconds(5);
 
     private final Map<String, List<InetAddress>> known;
     private final Map<String, Long> asked = new HashMap<>();
 
-    NodeNames(Map<String, List<InetAddress>> known) {
+    public NodeNames(Map<String, List<InetAddress>> known) {
         this.known = new TreeMap<>(known);
     }
 
     /** The addresses of those names, with an empty list for a name that has none. */
-    Map<String, List<InetAddress>> resolve(Set<String> names) {
+    public Map<String, List<InetAddress>> resolve(Set<String> names) {
         known.keySet().retainAll(names);
         asked.keySet().retainAll(names);
         names.stream().filter(this::isDue).forEach(this::ask);

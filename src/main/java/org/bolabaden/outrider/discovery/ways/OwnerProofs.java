@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.discovery;
+package org.bolabaden.outrider.discovery.ways;
 
 import java.time.Duration;
 import java.util.Map;
@@ -8,7 +8,7 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.traefik.HopRouters;
 
 /** Tries the ways to the other nodes' entry points, each when its {@link ProofSchedule} says so. For one thread, which it blocks. */
-final class OwnerProofs {
+public final class OwnerProofs {
     private static final String OTHER_SOURCE = "192.0.2.78";
 
     private final Map<NodeDoor, Watched> watched = new TreeMap<>();
@@ -17,21 +17,21 @@ final class OwnerProofs {
      * What a try depends on. When it changes, the way is tried at once.
      *
      * @param address where the entry point is
-     * @param door how its node says that it is set; empty: the node has no routers for proofs
+     * @param settings how its node says that it is set, in any form; empty: the node has no routers for proofs
      * @param wantsProxy whether both nodes are set up for the PROXY hop
      */
-    record Question(Endpoint address, Optional<EdgeFacts.Door> door, boolean wantsProxy) {}
+    public record Question(Endpoint address, Optional<String> settings, boolean wantsProxy) {}
 
     private record Watched(Optional<Question> question, ProofSchedule schedule, long due) {}
 
     /** Begins with what an earlier process has proven. */
-    OwnerProofs(Map<NodeDoor, HopProof> known) {
+    public OwnerProofs(Map<NodeDoor, HopProof> known) {
         known.forEach((door, proof) ->
                 watched.put(door, new Watched(Optional.empty(), ProofSchedule.of(Optional.of(proof)), 0)));
     }
 
     /** Makes the tries that are due, forgets all other ways, and returns the proofs that count. */
-    Map<NodeDoor, HopProof> prove(Map<NodeDoor, Question> questions) {
+    public Map<NodeDoor, HopProof> prove(Map<NodeDoor, Question> questions) {
         watched.keySet().retainAll(questions.keySet());
         questions.forEach(
                 (door, question) -> watched.put(door, next(Optional.ofNullable(watched.get(door)), question)));
@@ -41,7 +41,7 @@ final class OwnerProofs {
     }
 
     /** The time until the next try is due. */
-    Duration pause() {
+    public Duration pause() {
         return Duration.ofNanos(watched.values().stream()
                 .mapToLong(one -> one.due() - System.nanoTime())
                 .min()
@@ -57,7 +57,7 @@ final class OwnerProofs {
                 .orElseGet(() ->
                         ProofSchedule.of(before.flatMap(last -> last.schedule().proof())
                                 .filter(proof -> proof.address().equals(question.address()))));
-        ProofSchedule schedule = question.door().isEmpty()
+        ProofSchedule schedule = question.settings().isEmpty()
                 ? ProofSchedule.of(Optional.of(HopProof.assumed(question.address())))
                 : known.after(attempt(question.address(), question.wantsProxy()), question.wantsProxy());
         return new Watched(

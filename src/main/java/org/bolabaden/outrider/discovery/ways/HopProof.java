@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.discovery;
+package org.bolabaden.outrider.discovery.ways;
 
 import org.bolabaden.outrider.registry.Endpoint;
 
@@ -10,7 +10,7 @@ import org.bolabaden.outrider.registry.Endpoint;
  * @param asNode whether the owner sees a node's address as their source, and not that of a gateway that masquerades
  * @param carries whether the owner takes the source from this node's PROXY header
  */
-record HopProof(Endpoint address, boolean door, boolean asNode, boolean carries) {
+public record HopProof(Endpoint address, boolean door, boolean asNode, boolean carries) {
 
     /** Of a node that cannot be asked, because it runs an earlier release: the hop by headers is used as that release does. */
     static HopProof assumed(Endpoint address) {

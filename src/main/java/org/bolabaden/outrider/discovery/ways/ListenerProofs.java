@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.discovery;
+package org.bolabaden.outrider.discovery.ways;
 
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.traefik.HopRouters;
  * Finds out which entry points this node's Traefik really reaches through its HAProxy: HAProxy has the backend, Traefik reaches the
  * listener, and the owner answers a request that went that way. For one thread, which it blocks.
  */
-final class ListenerProofs {
+public final class ListenerProofs {
     private static final int WELL = 204;
     private static final int NAMES_TRIED = 3;
     // A restart of HAProxy takes less, and shall not change Traefik's file twice.
@@ -41,25 +41,25 @@ final class ListenerProofs {
      * @param ownEdges where this node's Traefik may be reached
      * @param hosts for each entry point that takes the PROXY protocol, the names that its node offers there
      */
-    record Question(Endpoint listener, String key, List<Endpoint> ownEdges, Map<NodeDoor, List<String>> hosts) {}
+    public record Question(Endpoint listener, String key, List<Endpoint> ownEdges, Map<NodeDoor, List<String>> hosts) {}
 
     private record Retry(long failingSince, long due) {}
 
     /** Begins with what an earlier process has proven. */
-    ListenerProofs(Set<NodeDoor> known) {
+    public ListenerProofs(Set<NodeDoor> known) {
         this.through = new TreeSet<>(known);
     }
 
-    Set<NodeDoor> through() {
+    public Set<NodeDoor> through() {
         return Set.copyOf(through);
     }
 
-    Map<NodeDoor, String> faults() {
+    public Map<NodeDoor, String> faults() {
         return Map.copyOf(faults);
     }
 
     /** The time until the next try is due. */
-    Duration pause() {
+    public Duration pause() {
         return Duration.ofNanos(retries.values().stream()
                 .mapToLong(retry -> retry.due() - System.nanoTime())
                 .min()
@@ -67,7 +67,7 @@ final class ListenerProofs {
     }
 
     /** Makes the tries that are due. */
-    void prove(Question question) {
+    public void prove(Question question) {
         Stream.of(through, faults.keySet(), retries.keySet())
                 .forEach(doors -> doors.retainAll(question.hosts().keySet()));
         lost(question).ifPresent(why -> {

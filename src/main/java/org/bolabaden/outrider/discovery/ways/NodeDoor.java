@@ -1,10 +1,10 @@
-package org.bolabaden.outrider.discovery;
+package org.bolabaden.outrider.discovery.ways;
 
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
 
 /** One of the two entry points for visitors at one node. */
-record NodeDoor(NodeName node, EdgeScheme scheme) implements Comparable<NodeDoor> {
+public record NodeDoor(NodeName node, EdgeScheme scheme) implements Comparable<NodeDoor> {
 
     @Override
     public int compareTo(NodeDoor other) {

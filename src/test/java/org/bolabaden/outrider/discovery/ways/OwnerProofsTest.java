@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.discovery;
+package org.bolabaden.outrider.discovery.ways;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

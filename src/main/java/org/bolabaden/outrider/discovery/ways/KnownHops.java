@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.discovery;
+package org.bolabaden.outrider.discovery.ways;
 
 import java.net.InetAddress;
 import java.util.Collections;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param through the entry points that this node's Traefik reaches through its HAProxy
  * @param faults why it does not reach others that take the PROXY protocol; not kept on disk
  */
-record KnownHops(
+public record KnownHops(
         String key,
         Map<String, List<InetAddress>> resolved,
         Map<NodeDoor, HopProof> proofs,
@@ -25,9 +25,9 @@ record KnownHops(
         Set<NodeDoor> through,
         Map<NodeDoor, String> faults) {
 
-    static final KnownHops NOTHING = new KnownHops("", Map.of(), Map.of(), "", Set.of(), Map.of());
+    public static final KnownHops NOTHING = new KnownHops("", Map.of(), Map.of(), "", Set.of(), Map.of());
 
-    KnownHops {
+    public KnownHops {
         resolved = Collections.unmodifiableMap(new TreeMap<>(resolved));
         proofs = Collections.unmodifiableMap(new TreeMap<>(proofs));
         through = Set.copyOf(through);
@@ -35,7 +35,7 @@ record KnownHops(
     }
 
     /** The same for a node that cannot have the PROXY hop. */
-    KnownHops withoutKey() {
+    public KnownHops withoutKey() {
         return new KnownHops("", resolved, proofs, listener, through, faults);
     }
 
