@@ -111,10 +111,10 @@ def _is_ok(connection: http.client.HTTPConnection, method: str, path: str, body:
 
 
 def _reading_seconds(pid: int) -> float:
-    """Of the thread discovery-traefik, of whose name Linux keeps fifteen letters."""
+    """Of the thread that polls Traefik."""
     for task in glob.glob(f"/proc/{pid}/task/*"):
         with contextlib.suppress(FileNotFoundError), open(f"{task}/comm") as name, open(f"{task}/schedstat") as times:
-            if "covery-traef" in name.read():
+            if "traefik-poller" in name.read():
                 return int(times.read().split()[0]) / 1e9
     raise LookupError("Outrider has no thread that reads Traefik")
 

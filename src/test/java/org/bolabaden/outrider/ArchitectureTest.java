@@ -61,7 +61,7 @@ class ArchitectureTest {
         map.put("plan", imports("drain sentinel health registry observe"));
         map.put("render", imports("files secret plan process registry observe"));
         map.put("haproxy", imports("files render plan drain sentinel health process registry observe"));
-        map.put("traefik", imports("files tls render registry observe"));
+        map.put("traefik", imports("files http tls render registry observe"));
         map.put("importing", imports("docker traefik haproxy secret registry observe"));
         map.put("overview", imports("drain health registry observe"));
         map.put("history", imports("overview files health registry observe"));

@@ -135,15 +135,17 @@ final class LintCommand extends JsonCommand {
 
     /** The sidecar alone has the key to Traefik's API, and hears the other nodes. */
     private static List<String> discoveryAdvice(NodeSettings settings) {
+        if (settings.discovery().isEmpty()) {
+            return List.of();
+        }
         try {
-            return settings.discovery().isEmpty()
-                    ? List.of()
-                    : new SidecarClient(settings)
-                            .get("/api/v1/discovered")
-                            .path("advice")
-                            .valueStream()
-                            .map(JsonNode::asText)
-                            .toList();
+            JsonNode discovered = new SidecarClient(settings).get("/api/v1/discovered");
+            return Stream.concat(
+                            Stream.of(discovered.path("fault")),
+                            discovered.path("advice").valueStream())
+                    .filter(JsonNode::isTextual)
+                    .map(JsonNode::asText)
+                    .toList();
         } catch (IOException notRunning) {
             return List.of();
         }

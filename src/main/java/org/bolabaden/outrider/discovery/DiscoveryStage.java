@@ -28,6 +28,7 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.PeerList;
 import org.bolabaden.outrider.registry.Stage;
+import org.bolabaden.outrider.traefik.TraefikPoller;
 
 /**
  * Keeps the configuration that runs: the user's files, and a service for what any node's Traefik has from labels. Without
@@ -42,7 +43,7 @@ public final class DiscoveryStage implements Stage {
     private final KnownOffers disk;
     private final StateFile kept;
     private final EventSink events;
-    private final TraefikWatch traefik;
+    private final TraefikPoller traefik;
     private final OwnOffers offers;
     private final HopProver prover;
     private final NodeAuthorities authorities = new NodeAuthorities();
@@ -67,10 +68,16 @@ public final class DiscoveryStage implements Stage {
      * Knows what an earlier process knew, and asks nobody yet.
      *
      * @param files what the user's files say, now
+     * @param traefik reads this node's Traefik
      * @param visitors the loop on which the public is answered
      */
     public DiscoveryStage(
-            Supplier<Configuration> files, Path stateDirectory, Vertx visitors, EventSink events, InstantSource clock) {
+            Supplier<Configuration> files,
+            TraefikPoller traefik,
+            Path stateDirectory,
+            Vertx visitors,
+            EventSink events,
+            InstantSource clock) {
         this.challenges = new SharedChallenges(visitors);
         this.files = files;
         this.events = events;
@@ -95,7 +102,8 @@ public final class DiscoveryStage implements Stage {
                 () -> prover.known().resolved(),
                 this::offered,
                 clock);
-        this.traefik = new TraefikWatch(files, offers, drained::look, events);
+        this.traefik = traefik;
+        traefik.discoverWith(offers::take, drained::look);
         this.merged = merge(now, known(now), Optional.empty());
     }
 
@@ -228,11 +236,6 @@ public final class DiscoveryStage implements Stage {
         return merged.status(offers.seen().home(), traefik.fault(), offers.advice(), faults);
     }
 
-    /** Why this node's Traefik is held for dead; empty: it answers, or is not asked. */
-    public Optional<String> traefikSilence() {
-        return files.get().settings().discovery().flatMap(any -> traefik.silence());
-    }
-
     /** The least time between two checks of a healthy backend; empty: its own interval. Quick. */
     public Optional<Duration> pace(BackendId backend) {
         return Optional.ofNullable(pace.least().get(backend.service()));
@@ -322,7 +325,6 @@ public final class DiscoveryStage implements Stage {
     public synchronized void configure(Configuration running) {
         if (!working && running.settings().discovery().isPresent()) {
             working = true;
-            traefik.start();
             worker.start();
             prover.worker().start();
         }
@@ -330,12 +332,11 @@ public final class DiscoveryStage implements Stage {
 
     @Override
     public Stream<Heartbeat> heartbeats() {
-        return Stream.of(worker.heartbeat(), prover.worker().heartbeat(), traefik.heartbeat());
+        return Stream.of(worker.heartbeat(), prover.worker().heartbeat());
     }
 
     @Override
     public void close() {
-        traefik.close();
         worker.close();
         prover.close();
         challenges.close();

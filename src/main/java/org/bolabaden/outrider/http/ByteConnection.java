@@ -3,7 +3,7 @@ package org.bolabaden.outrider.http;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** A connection for one question and its answer. */
+/** A connection that carries requests and their answers. */
 public interface ByteConnection extends Closeable {
     /**
      * Waits for what comes next.

@@ -44,15 +44,15 @@ public final class HttpExchange extends InputStream {
     }
 
     /**
-     * Asks, and waits for the answer's head.
+     * Asks, and waits for the answer's head. The server is asked to close the connection afterwards, unless the headers say otherwise.
      *
      * @return its status; the body is what is read here then
      */
     public int ask(HttpMethod method, String path, Map<String, String> headers, byte[] body) throws IOException {
         FullHttpRequest request =
                 new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, path, Unpooled.wrappedBuffer(body));
-        headers.forEach(request.headers()::set);
         request.headers().set(HttpHeaderNames.CONNECTION, "close");
+        headers.forEach(request.headers()::set);
         if (!method.equals(HttpMethod.GET)) {
             request.headers().set(HttpHeaderNames.CONTENT_LENGTH, body.length);
         }

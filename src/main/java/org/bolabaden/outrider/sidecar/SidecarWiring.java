@@ -75,6 +75,7 @@ import org.bolabaden.outrider.stages.Stages;
 import org.bolabaden.outrider.statuspage.PublicListener;
 import org.bolabaden.outrider.traefik.RunningTraefik;
 import org.bolabaden.outrider.traefik.TraefikMetrics;
+import org.bolabaden.outrider.traefik.TraefikPoller;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
@@ -139,7 +140,8 @@ class SidecarWiring {
                 files, history, clock, events, new RegistryStage.Start(settings, read, launch.force)));
         distribution.connect(() -> reload(false));
         ContainerStage containers = new ContainerStage(registry::running, state, events, clock);
-        DiscoveryStage discovery = new DiscoveryStage(containers::running, state, readers, events, clock);
+        TraefikPoller poller = new TraefikPoller(containers::running, events);
+        DiscoveryStage discovery = new DiscoveryStage(containers::running, poller, state, readers, events, clock);
         Supplier<Registry> services = () -> discovery.running().registry();
         Supplier<NodeSettings> now = () -> discovery.running().settings();
         PlannerThread planner = new PlannerThread(events);
@@ -192,7 +194,8 @@ class SidecarWiring {
         haproxy.ifPresent(stage -> haproxyMetrics.driven(meters));
         haproxy.filter(stage -> upgraded).ifPresent(stage -> stage.applier().upgraded());
 
-        RunningTraefik traefik = new RunningTraefik(now, this::onRoutersChanged, events);
+        RunningTraefik traefik =
+                RunningTraefik.following(poller, () -> containers.running().settings(), this::onRoutersChanged, events);
         TraefikMetrics traefikMetrics = new TraefikMetrics(
                 () -> now.get().traefik().metrics(),
                 () -> services.get().services().keySet(),
@@ -256,7 +259,7 @@ class SidecarWiring {
         discovery.connect(() -> peers.fleet().offers(), this::onDiscovered, engine::probeSoon);
         discovery.watchDrained(stages::drained);
         peers.watchDrains(drains::inForce);
-        traefik.connect(discovery::traefikSilence);
+
         prometheus.register(probes);
         prometheus.register(primaries.metrics());
         StageMetrics.register(stages, engine, meters);
@@ -268,7 +271,7 @@ class SidecarWiring {
         haproxy.map(HaproxyStage::passiveChecks).ifPresent(all::add);
         all.addAll(List.of(
                 records,
-                traefik,
+                poller,
                 traefikMetrics,
                 distribution,
                 peers,

@@ -2,102 +2,98 @@ package org.bolabaden.outrider.traefik;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.files.AtomicFile;
-import org.bolabaden.outrider.registry.HostName;
-import org.bolabaden.outrider.registry.MachineAddresses;
-import org.bolabaden.outrider.registry.NodeSettings.Template;
+import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * A way to Traefik's API that needs no open port: a router at the entry point for visitors, in a file of its own beside the one that is
- * rendered. It takes requests from this machine alone, with a key that is new at each start. Not for several threads.
+ * Keeps the {@link ApiRouterFile} beside the rendered file, and adapts it while a running Traefik does not load it. Not thread-safe.
  *
- * <p>Traefik reads no file of a directory when it may not read one of them. So the key is first written for its group alone, and, when
- * Traefik has not taken it after some seconds, for whom the rendered file is readable.
+ * <p>Traefik reads no file of a directory if it may not read one of them. So the file is written for its owner and group first, and then
+ * for all who may read the rendered file. If that does not help, the entry point may not be among the default ones, and the usual names
+ * are tried in turn. The time during which Traefik is absent does not count.
  */
-public final class ApiRouter {
-    private static final String FILE = "outrider-api.yaml";
-    private static final int KEY_BYTES = 24;
+final class ApiRouter {
     // Traefik waits for 2 s before it takes a directory that changes again.
-    private static final Duration PATIENCE = Duration.ofSeconds(6);
+    static final Duration PATIENCE = Duration.ofSeconds(6);
+
+    private static final List<String> USUAL_ENTRY_POINTS = List.of("websecure", "https", "web", "http");
     private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("------rwx");
 
-    private final String key;
+    private final ApiKey key;
     private final Duration patience;
     private Optional<Written> last = Optional.empty();
+    private Optional<Long> ignoredSince = Optional.empty();
+    private int attempt;
 
-    /** What was written, and when. */
-    private record Written(Path file, String text, boolean again, long at) {}
+    private record Written(Path file, String text, boolean open) {}
 
-    /** Writes nothing yet. */
-    public ApiRouter() {
-        this(PATIENCE);
-    }
-
-    ApiRouter(Duration patience) {
+    ApiRouter(ApiKey key, Duration patience) {
+        this.key = key;
         this.patience = patience;
-        byte[] random = new byte[KEY_BYTES];
-        new SecureRandom().nextBytes(random);
-        key = HexFormat.of().formatHex(random);
     }
 
     /**
-     * Where the API answers once Traefik has read the file, which is written where it is missing.
+     * Writes the file if it is missing or has to change.
      *
-     * @param templates of which one is for Traefik
-     * @param edge where visitors reach that Traefik
-     * @return empty: Outrider writes nothing for it, or it has no HTTPS
-     * @throws IOException when the file cannot be written
+     * @param sources this machine's addresses
      */
-    public Optional<TraefikApi> open(List<Template> templates, URI edge) throws IOException {
-        Optional<Path> rendered = ProviderFiles.rendered(templates).stream().findFirst();
-        if (rendered.isEmpty() || !"https".equals(edge.getScheme())) {
-            return Optional.empty();
+    void keep(Path rendered, NodeSettings.Traefik settings, List<InetAddress> sources) throws IOException {
+        Path file = rendered.resolveSibling(ApiRouterFile.NAME);
+        List<String> entryPoints = Stream.of(settings.httpsEntryPoint(), settings.httpEntryPoint(), guessedEntryPoint())
+                .flatMap(Optional::stream)
+                .distinct()
+                .toList();
+        Written next = new Written(file, ApiRouterFile.text(key, sources, entryPoints), attempt > 0 || isOpen(file));
+        if (!last.equals(Optional.of(next)) || !Files.exists(file)) {
+            write(file, rendered, next.text(), next.open());
+            last = Optional.of(next);
         }
-        MachineAddresses machine = MachineAddresses.read();
-        keep(rendered.get(), text(machine));
-        String host = String.valueOf(edge.getHost());
-        boolean here =
-                HostName.isAddress(host.replaceAll("[\\[\\]]", "")) && machine.has(host.replaceAll("[\\[\\]]", ""));
-        return Optional.of(TraefikApi.by(
-                URI.create("https://" + (here ? host : "127.0.0.1") + (edge.getPort() < 0 ? "" : ":" + edge.getPort())),
-                key));
     }
 
-    private void keep(Path rendered, String text) throws IOException {
-        Path file = rendered.resolveSibling(FILE);
+    private Optional<String> guessedEntryPoint() {
+        return attempt < 2
+                ? Optional.empty()
+                : USUAL_ENTRY_POINTS.stream().skip(attempt - 2L).findFirst();
+    }
+
+    /** Notes that Traefik runs and does not have the router. */
+    void ignored() {
         long now = System.nanoTime();
-        boolean same = last.filter(written -> written.file().equals(file)
-                                && written.text().equals(text)
-                                && (written.again() || now - written.at() < patience.toNanos()))
-                        .isPresent()
-                && Files.exists(file);
-        if (!same) {
-            boolean refused = last.filter(written ->
-                            written.file().equals(file) && written.text().equals(text))
-                    .isPresent();
-            boolean open = refused || isOpen(file);
-            // It may as well be a Traefik that reads rules as Traefik 2 did. Others warn of that key.
-            write(file, rendered, refused ? text + "      ruleSyntax: \"v3\"\n" : text, open);
-            last = Optional.of(new Written(file, text, refused, now));
-        }
+        long since = ignoredSince.orElse(now);
+        boolean over = now - since >= patience.toNanos();
+        ignoredSince = Optional.of(over ? now : since);
+        attempt = Math.min(attempt + (over ? 1 : 0), USUAL_ENTRY_POINTS.size() + 2);
     }
 
-    /** An earlier process has found out that Traefik needs it. */
+    /** Notes that Traefik has the router, or is absent. */
+    void notIgnored() {
+        ignoredSince = Optional.empty();
+    }
+
+    /** Notes that Traefik is absent. It may come back with other entry points, so guesses that all failed are tried again. */
+    void absent() {
+        notIgnored();
+        attempt = attempt > USUAL_ENTRY_POINTS.size() + 1 ? 1 : attempt;
+    }
+
+    /** Returns true if Traefik has not had the time yet to load the file in a form that every user can read. */
+    boolean isPending() {
+        return ignoredSince.isPresent() && attempt < 2;
+    }
+
+    /** An open file shows that an earlier process found Traefik to need it. */
     private static boolean isOpen(Path file) throws IOException {
         return Files.exists(file) && Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     }
@@ -110,8 +106,8 @@ public final class ApiRouter {
                 mode.retainAll(Files.getPosixFilePermissions(rendered));
                 try {
                     Files.setAttribute(pending.path(), "unix:gid", Files.getAttribute(rendered, "unix:gid"));
-                } catch (FileSystemException foreign) {
-                    // Then it is for Outrider's own group, and perhaps for all in a moment.
+                } catch (FileSystemException notMember) {
+                    // The file keeps Outrider's own group.
                 }
             }
             if (!open) {
@@ -120,26 +116,5 @@ public final class ApiRouter {
             Files.setPosixFilePermissions(pending.path(), mode);
             pending.commit();
         }
-    }
-
-    private String text(MachineAddresses machine) {
-        String here = machine.all().stream()
-                .map(InetAddress::getHostAddress)
-                .sorted()
-                .map(address -> "ClientIP(`" + address + "`)")
-                .collect(Collectors.joining(" || "));
-        return """
-                # Outrider's own way to Traefik's API. The key is new at each start.
-                http:
-                  middlewares:
-                    ":api": {compress: {}}
-                  routers:
-                    ":api":
-                      rule: "PathPrefix(`/api/`) && Header(`%s`, `%s`) && (%s)"
-                      priority: 1000000
-                      service: "api@internal"
-                      middlewares: [":api"]
-                      tls: {}
-                """.formatted(TraefikApi.KEY_HEADER, key, here);
     }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.traefik.model.ChainResolver;
 import org.bolabaden.outrider.traefik.model.Middleware;
@@ -34,22 +35,26 @@ record ExistingTraefik(
         middlewares = Map.copyOf(middlewares);
     }
 
-    static ExistingTraefik ofFiles(TraefikConfig files) {
-        return new ExistingTraefik(
-                Optional.empty(),
-                Optional.empty(),
-                ForeignRouters.of(files),
-                files.http().middlewares(),
-                false);
+    /** What the API showed, and what the files define besides. */
+    static ExistingTraefik of(TraefikSnapshot snapshot, NodeSettings.Traefik settings) {
+        ExistingTraefik files = of(snapshot.files(), Optional.empty(), settings, false);
+        return snapshot.running()
+                .map(api -> files.certain().with(of(api, snapshot.version(), settings, true)))
+                .orElse(files);
     }
 
-    static ExistingTraefik ofApi(Optional<TraefikVersion> version, TraefikConfig api) {
+    private static ExistingTraefik of(
+            TraefikConfig config, Optional<TraefikVersion> version, NodeSettings.Traefik settings, boolean all) {
         return new ExistingTraefik(
-                version, api.oldRules(), ForeignRouters.of(api), api.http().middlewares(), true);
+                version,
+                config.oldRules(),
+                ForeignRouters.of(config, settings),
+                config.http().middlewares(),
+                all);
     }
 
     /** Drops the routers that were guessed from unreadable files. */
-    ExistingTraefik certain() {
+    private ExistingTraefik certain() {
         return new ExistingTraefik(
                 version,
                 oldRules,
@@ -59,7 +64,7 @@ record ExistingTraefik(
     }
 
     /** Both together. Of two elements with one name the other's counts. */
-    ExistingTraefik with(ExistingTraefik other) {
+    private ExistingTraefik with(ExistingTraefik other) {
         Map<String, ForeignRouter> both = new LinkedHashMap<>();
         routers.forEach(router -> both.put(router.name(), router));
         other.routers.forEach(router -> both.put(router.name(), router));

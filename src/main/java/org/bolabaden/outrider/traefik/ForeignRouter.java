@@ -11,7 +11,7 @@ import org.bolabaden.outrider.traefik.model.Rule;
  * @param name with its provider, {@code app@docker}
  * @param text its rule as written
  * @param rule the same, parsed or guessed
- * @param middlewares full names of those that its requests may pass, except the entry point's
+ * @param middlewares full names of those that its requests may pass, except those that Outrider's routers pass too
  * @param ownTls true if it has TLS options, which Traefik drops when a second router for the host has others
  * @param priority the router with the higher one takes a request
  * @param present false if the router is remembered but gone

@@ -1,15 +1,20 @@
 package org.bolabaden.outrider.traefik;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.traefik.model.ChainResolver;
+import org.bolabaden.outrider.traefik.model.EntryPoint;
 import org.bolabaden.outrider.traefik.model.Passage;
-import org.bolabaden.outrider.traefik.model.Passage.Source;
 import org.bolabaden.outrider.traefik.model.Passage.Step;
 import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
@@ -19,9 +24,39 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  * own, with its parents' rules and middlewares.
  */
 final class ForeignRouters {
-    private ForeignRouters() {}
+    private final TraefikConfig config;
+    private final List<EntryPoint> ours;
+    private final Map<String, Set<String>> listening = new HashMap<>();
 
-    static List<ForeignRouter> of(TraefikConfig config) {
+    private ForeignRouters(TraefikConfig config, NodeSettings.Traefik settings) {
+        this.config = config;
+        this.ours = entryPointsOfOurs(config, settings);
+        config.http()
+                .routers()
+                .values()
+                .forEach(router -> listening
+                        .computeIfAbsent(router.shortName(), first -> new HashSet<>())
+                        .addAll(router.entryPoints()));
+    }
+
+    static List<ForeignRouter> of(TraefikConfig config, NodeSettings.Traefik settings) {
+        return new ForeignRouters(config, settings).all();
+    }
+
+    /** Where Outrider's routers serve: at the entry point that the settings name, or else at the default ones. */
+    private static List<EntryPoint> entryPointsOfOurs(TraefikConfig config, NodeSettings.Traefik settings) {
+        boolean marked = config.entryPoints().values().stream().anyMatch(EntryPoint::asDefault);
+        Optional<String> named = settings.httpsEntryPoint().or(settings::httpEntryPoint);
+        return config.entryPoints().values().stream()
+                .filter(one -> named.map(one.name()::equals)
+                        .orElseGet(() -> marked
+                                ? one.asDefault()
+                                : !one.udp() && !one.name().equals("traefik")))
+                .filter(one -> one.redirect().isEmpty())
+                .toList();
+    }
+
+    private List<ForeignRouter> all() {
         ChainResolver resolver = new ChainResolver(config);
         Map<String, ForeignRouter> routers = new LinkedHashMap<>();
         config.http().routers().values().stream()
@@ -42,25 +77,37 @@ final class ForeignRouters {
         return List.copyOf(routers.values());
     }
 
-    /** The first routers of a passage as one. The entry point's middlewares are left out: Outrider's routers pass them too. */
-    private static ForeignRouter upTo(int depth, Passage passage) {
+    /** The first routers of a passage as one. */
+    private ForeignRouter upTo(int depth, Passage passage) {
         List<Router> routers = passage.routers().subList(0, depth);
         List<String> names = routers.stream().map(Router::name).toList();
+        Router root = routers.getFirst();
         boolean whole = depth == passage.routers().size();
         List<String> middlewares = passage.steps().stream()
-                .filter(step -> step.source() == Source.ROUTER
-                        ? names.contains(step.owner())
-                        : step.source() == Source.SERVICE && whole)
+                .filter(step -> switch (step.source()) {
+                    case ENTRY_POINT -> step.middleware().guards() && isBypassedByOurs(step, root);
+                    case ROUTER -> names.contains(step.owner());
+                    case SERVICE -> whole;
+                })
                 .map(Step::listedAs)
                 .distinct()
                 .toList();
-        Router root = routers.getFirst();
+
         return ForeignRouter.of(
                 String.join(" > ", names),
                 rule(routers, passage),
                 middlewares,
                 root.hasOwnTlsOptions(),
                 root.priority());
+    }
+
+    /** Returns true if Outrider's routers would offer the router's hosts at a further entry point, which lacks this middleware. */
+    private boolean isBypassedByOurs(Step step, Router root) {
+        return ours.stream()
+                .filter(entryPoint ->
+                        !listening.getOrDefault(root.shortName(), Set.of()).contains(entryPoint.name()))
+                .anyMatch(entryPoint ->
+                        entryPoint.middlewares().stream().map(root::qualify).noneMatch(step.listedAs()::equals));
     }
 
     /** Behind a parent that rewrites paths, a child's rule says nothing about the path that the client sent, and is left out. */

@@ -271,9 +271,14 @@ final class RouterPlanner {
         notes.add(new Note(
                 service.name().value(),
                 true,
-                "is left to " + shown(guard) + (guard.present() ? "" : ", which is gone,")
+                "is left to " + shown(guard) + (isGone(guard) ? ", which is gone," : "")
                         + " so that nobody gets round it: " + why));
         return new OfService(false, false, false, 0, List.of(), List.of());
+    }
+
+    /** Without the API, a remembered router from labels may well be there. */
+    private boolean isGone(ForeignRouter router) {
+        return !router.present() && (around.all() || router.name().endsWith("@" + FileAdapter.PROVIDER));
     }
 
     private static String shown(ForeignRouter router) {

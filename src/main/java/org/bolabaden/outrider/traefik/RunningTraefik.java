@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.traefik;
 
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -15,11 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
-import org.bolabaden.outrider.observe.Trouble;
-import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
-import org.bolabaden.outrider.registry.Stage;
 import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.render.Proxy;
 import org.bolabaden.outrider.render.Renderer;
@@ -30,160 +27,107 @@ import org.bolabaden.outrider.traefik.RouterPlanner.Note;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Traefik beside us as it runs: its release, the routers that it has from elsewhere, and how ours may stand beside them.
- *
- * <p>A thread of its own looks every five seconds, so that a router that appears later is seen, and nobody who renders waits
- * for Traefik but at the start. While it does not answer, what it said last counts.
+ * Plans Outrider's routers beside those that the Traefik on this node has from elsewhere, by the snapshots of the {@link TraefikPoller}.
+ * Rendering waits for Traefik only at the start.
  */
-public final class RunningTraefik implements TraefikBeside, Stage {
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
-    // At the start: the first file would else be written as if nobody was there.
-    private static final long FIRST_LOOK_MILLIS = 3_000;
-    private static final int TOLD_AT = 3;
-    // One that does not answer is asked again sooner: a restart takes a second or two.
-    private static final Duration AGAIN = Duration.ofSeconds(1);
-    private static final Duration PATIENCE = Duration.ofMillis(500);
-    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+public final class RunningTraefik implements TraefikBeside {
+    // Without this wait the first file would be written as if Traefik had no other routers.
+    private static final Duration FIRST_READ = Duration.ofSeconds(3);
+    // Traefik takes some seconds to load Outrider's own router to its API.
+    private static final Duration FIRST_ANSWER = ApiRouter.PATIENCE.plusSeconds(4);
 
     private final Supplier<NodeSettings> settings;
     private final Runnable changed;
     private final EventSink events;
-    private final Worker worker;
-    private final CountDownLatch looked = new CountDownLatch(1);
+    private final ApiHealth health;
+    private final boolean keepsMemory;
+
+    private final CountDownLatch read = new CountDownLatch(1);
+    private final CountDownLatch settled = new CountDownLatch(1);
     private volatile ExistingTraefik around = ExistingTraefik.UNKNOWN;
-    private volatile Optional<String> trouble = Optional.empty();
     private volatile @Nullable Planned planned;
-    private volatile boolean stopped;
-    private volatile Optional<String> silence = Optional.empty();
-    private volatile Supplier<Optional<String>> silentToOthers = Optional::empty;
-    private final Trouble death;
-    // Of the thread that looks.
-    private ExistingTraefik told = ExistingTraefik.UNKNOWN;
-    private final TraefikLists lists = new TraefikLists();
-    private final ProviderFiles provided = new ProviderFiles();
-    private int failures;
-    private int unanswered;
-    // Of whoever renders, one at a time.
+    private volatile Optional<Long> firstAsked = Optional.empty();
+    // Used by the poller's thread alone.
+    private Optional<Taken> taken = Optional.empty();
+    // Guarded by this.
     private TraefikMemory memory;
     private Set<Note> known = new HashSet<>();
+
+    private record Taken(TraefikSnapshot snapshot, NodeSettings.Traefik settings) {}
 
     private record Question(NodeSettings settings, String registry, ExistingTraefik around) {}
 
     private record Planned(Question question, Decision decision) {}
 
-    /**
-     * Nothing is looked at before {@link #start()}.
-     *
-     * @param settings as they are now
-     * @param changed is run on its thread when Traefik has something else than before
-     */
-    public RunningTraefik(Supplier<NodeSettings> settings, Runnable changed, EventSink events) {
+    private RunningTraefik(
+            Supplier<NodeSettings> settings,
+            ApiHealth health,
+            Runnable changed,
+            EventSink events,
+            boolean keepsMemory) {
         this.settings = settings;
+        this.health = health;
         this.changed = changed;
         this.events = events;
-        this.death = new Trouble(events);
+        this.keepsMemory = keepsMemory;
         this.memory = TraefikMemory.read(settings.get().stateDir());
-        this.worker = new Worker("traefik-api", LONGEST_TURN, INTERVAL, PATIENCE, this::turn, bug -> {});
     }
 
-    /** One that was asked once, for a command: it tells no events and keeps nothing. */
-    public static RunningTraefik asked(NodeSettings settings) {
-        RunningTraefik traefik = new RunningTraefik(() -> settings, () -> {}, event -> {});
-        traefik.stopped = true;
-        traefik.look();
+    /**
+     * Follows a poller that has not started yet.
+     *
+     * @param changed is run on the poller's thread when Traefik's routers or middlewares have changed
+     */
+    public static RunningTraefik following(
+            TraefikPoller poller, Supplier<NodeSettings> settings, Runnable changed, EventSink events) {
+        RunningTraefik traefik = new RunningTraefik(settings, poller.health(), changed, events, true);
+        poller.planWith(traefik::take);
         return traefik;
     }
 
-    @Override
-    public void start() {
-        worker.start();
-    }
-
-    private Duration turn() {
-        try {
-            look();
-        } catch (RuntimeException | Error bug) {
-            failed(bug.toString());
-            looked.countDown();
-        }
-        silence()
-                .ifPresentOrElse(
-                        why -> death.begins(
-                                () -> Event.error("traefik_down").reason(why + "; start it, or correct traefik.api")),
-                        () -> death.ends(() -> Event.info("traefik_up").reason("Traefik answers again")));
-        return unanswered > 0 ? AGAIN : INTERVAL;
-    }
-
-    /** Who else asks it, and says why it is held for dead: for where the settings have no address. */
-    public void connect(Supplier<Optional<String>> other) {
-        silentToOthers = other;
-    }
-
-    /** Why it is held for dead; empty: it answers, or nobody knows where to ask. */
-    public Optional<String> silence() {
-        return isAsked(settings.get()) ? silence : silentToOthers.get();
-    }
-
-    private static boolean isAsked(NodeSettings now) {
-        return TraefikApi.address(now.traefik()).isPresent()
-                && now.templates().stream().anyMatch(template -> Proxy.of(template) == Proxy.TRAEFIK);
-    }
-
-    /** Looks once, if we write anything for Traefik. */
-    void look() {
-        NodeSettings now = settings.get();
-        if (now.templates().stream().anyMatch(template -> Proxy.of(template) == Proxy.TRAEFIK)) {
-            ExistingTraefik files = ExistingTraefik.ofFiles(provided.read(now.templates()));
-            TraefikApi.address(now.traefik())
-                    .ifPresentOrElse(
-                            api -> ask(api, now.traefik().api().isPresent()), () -> told = ExistingTraefik.UNKNOWN);
-            ExistingTraefik next = (told.all() ? files.certain() : files).with(told);
-            if (!next.equals(around)) {
-                around = next;
-                looked.countDown();
-                changed.run();
-            }
-        }
-        looked.countDown();
-    }
-
     /**
-     * Asks.
-     *
-     * @param set false: it may be where the metrics are, and where it is not nobody promised it; only a command says so
+     * Reads Traefik once, for a command: it emits no events and writes nothing. Only the sidecar can use Outrider's own router to the
+     * API, so a command relies on the guards that the sidecar has remembered.
      */
-    private void ask(URI api, boolean set) {
-        try {
-            told = TraefikApi.at(api).read(lists, settings.get().templates());
-            if (failures >= TOLD_AT) {
-                events.emit(Event.info("traefik_api_recovered").reason(api + " answers"));
-            }
-            unanswered = 0;
-            silence = Optional.empty();
-            failures = 0;
-            trouble = Optional.empty();
-        } catch (IOException gone) {
-            unanswered = TraefikApi.isSilence(gone) ? unanswered + 1 : 0;
-            silence = Optional.of("it does not answer at " + api + ": " + gone.getMessage())
-                    .filter(any -> unanswered >= TOLD_AT);
-            if (set || stopped) {
-                failed(api + ": " + gone.getMessage());
-            }
+    public static RunningTraefik asked(NodeSettings settings) {
+        ApiHealth health = new ApiHealth(event -> {});
+        TraefikReader reader = new TraefikReader(health);
+        if (TraefikPoller.writesForTraefik(settings)) {
+            reader.read(
+                    settings,
+                    Optional.empty(),
+                    settings.discovery().isEmpty()
+                            || ApiSearch.configured(settings).isPresent());
+        }
+        RunningTraefik traefik = new RunningTraefik(() -> settings, health, () -> {}, event -> {}, false);
+        traefik.take(reader.snapshot(), false);
+        return traefik;
+    }
+
+    private void take(TraefikSnapshot snapshot, boolean pending) {
+        ExistingTraefik before = around;
+        Taken now = new Taken(snapshot, settings.get().traefik());
+        if (!taken.equals(Optional.of(now))) {
+            taken = Optional.of(now);
+            around = ExistingTraefik.of(snapshot, now.settings());
+        }
+        read.countDown();
+        if (!pending) {
+            settled.countDown();
+        }
+        if (!around.equals(before)) {
+            changed.run();
         }
     }
 
-    private void failed(String why) {
-        String text = "Traefik's API cannot be read, so that routers which it has from labels are not seen: " + why
-                + "; expected traefik.api to be where it answers without a login";
-        trouble = Optional.of(text);
-        if (++failures == TOLD_AT) {
-            events.emit(Event.warn("traefik_api_failed").reason(text));
-        }
+    /** Why Traefik counts as down; empty if it answers, or if it is not known where to ask. */
+    public Optional<String> silence() {
+        return health.silence();
     }
 
     /** The release that its API told. */
     public Optional<TraefikVersion> version() {
-        return told.version();
+        return around.version();
     }
 
     /** How Traefik reads files. */
@@ -203,13 +147,13 @@ public final class RunningTraefik implements TraefikBeside, Stage {
         return memory;
     }
 
-    /** Waits for the first look. */
+    /** At the start, waits for the first snapshot. */
     @Override
     public TraefikRouters routers(NodeSettings configured, String registry, Collection<Service> services) {
         if (configured.templates().stream().noneMatch(RunningTraefik::isOurs)) {
             return TraefikRouters.ALONE;
         }
-        awaitFirstLook();
+        awaitFirstSnapshot(services);
         return decide(new Question(configured, registry, around), services).routers();
     }
 
@@ -232,7 +176,7 @@ public final class RunningTraefik implements TraefikBeside, Stage {
     }
 
     private void remember(TraefikMemory next, NodeSettings configured) {
-        if (stopped || next.equals(memory)) {
+        if (!keepsMemory || next.equals(memory)) {
             return;
         }
         memory = next;
@@ -262,9 +206,17 @@ public final class RunningTraefik implements TraefikBeside, Stage {
         known = Set.copyOf(notes);
     }
 
-    private void awaitFirstLook() {
+    /** Services of services.yaml wait longer for the API: a router of theirs could bypass a login in labels. */
+    private void awaitFirstSnapshot(Collection<Service> services) {
+        boolean mayBypass = services.stream()
+                .anyMatch(service ->
+                        service.section() == Section.HTTP && service.route().isEmpty());
+        Duration forAnswer = mayBypass ? FIRST_ANSWER : memory().oldRules().isEmpty() ? FIRST_READ : Duration.ZERO;
+        long began = firstAsked.orElseGet(System::nanoTime);
+        firstAsked = Optional.of(began);
         try {
-            var _ = looked.await(FIRST_LOOK_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = read.await(began + FIRST_READ.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS)
+                    && settled.await(began + forAnswer.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException stop) {
             Thread.currentThread().interrupt();
         }
@@ -280,7 +232,7 @@ public final class RunningTraefik implements TraefikBeside, Stage {
         return now == null
                 ? List.of()
                 : Stream.concat(
-                                trouble.stream(),
+                                health.lastFault().stream(),
                                 now.decision().notes().stream().map(note -> note.service() + " " + note.text()))
                         .toList();
     }
@@ -293,12 +245,5 @@ public final class RunningTraefik implements TraefikBeside, Stage {
                 : now.decision().routers().services().values().stream()
                         .flatMap(service -> service.middlewares().stream())
                         .collect(Collectors.toSet());
-    }
-
-    /** Ends the looking. */
-    @Override
-    public void close() {
-        stopped = true;
-        worker.close();
     }
 }

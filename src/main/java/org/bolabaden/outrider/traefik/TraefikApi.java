@@ -17,20 +17,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.zip.GZIPInputStream;
-import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.TraefikVersion;
-import org.bolabaden.outrider.tls.AnyCertificate;
 import org.bolabaden.outrider.traefik.model.KeyTree;
 import org.bolabaden.outrider.traefik.model.Router;
 
-/**
- * Asks a running Traefik what it has.
- *
- * @param key that an {@link ApiRouter} wants; empty: none. Never shown
- */
-public record TraefikApi(URI base, Optional<Key> key) {
-    static final String KEY_HEADER = "X-Outrider-Key";
+/** Asks a running Traefik what it has: at an address of its API, or through Outrider's own router. */
+public final class TraefikApi {
     private static final ObjectMapper JSON = new ObjectMapper();
     static final String INTERNAL = "internal";
     static final String FILE = "file";
@@ -40,25 +33,30 @@ public record TraefikApi(URI base, Optional<Key> key) {
     // The static settings come second in the archive, before the routers.
     private static final int SETTINGS_BYTES = 1 << 16;
 
-    /**
-     * What opens the API at the entry point for visitors.
-     *
-     * @param sockets the same for all questions, so that they share a connection
-     */
-    public record Key(String text, SSLSocketFactory sockets) {
-        @Override
-        public String toString() {
-            return "a key";
-        }
+    private final URI base;
+    private final Optional<ApiConnection> own;
+
+    TraefikApi(URI base, Optional<ApiConnection> own) {
+        this.base = base;
+        this.own = own;
     }
 
-    /** The one that is there; nobody is asked yet. */
+    /** The API at that address. Nothing is asked yet. */
     public static TraefikApi at(URI base) {
         return new TraefikApi(URI.create(base.toString().replaceFirst("/+(api/*)?$", "")), Optional.empty());
     }
 
-    static TraefikApi by(URI base, String key) throws IOException {
-        return new TraefikApi(base, Optional.of(new Key(key, AnyCertificate.sockets())));
+    boolean isOwnRouter() {
+        return own.isPresent();
+    }
+
+    URI base() {
+        return base;
+    }
+
+    /** Closes the connection that is kept; the next request opens a new one. */
+    void disconnect() {
+        own.ifPresent(ApiConnection::close);
     }
 
     @Override
@@ -66,7 +64,7 @@ public record TraefikApi(URI base, Optional<Key> key) {
         return base.toString();
     }
 
-    /** Where it is: as it was set, else beside the metrics. Empty: nobody said. */
+    /** The address in {@code traefik.api}, or else that of the metrics; empty if neither is set. */
     public static Optional<URI> address(NodeSettings.Traefik settings) {
         return settings.api()
                 .map(api -> URI.create(api.toString().replaceFirst("/+(api/*)?$", "")))
@@ -74,17 +72,16 @@ public record TraefikApi(URI base, Optional<Key> key) {
     }
 
     /**
-     * What it has, but for our own routers.
+     * Its release; empty for a build that has no number.
      *
-     * @throws IOException when it does not answer, or somebody else does; the message says what came
+     * @throws IOException if Traefik does not answer, or another program does
      */
-    ExistingTraefik read(TraefikLists reader, List<NodeSettings.Template> templates) throws IOException {
+    Optional<TraefikVersion> version() throws IOException {
         JsonNode version = get("version");
         if (!version.has("Version")) {
             throw new IOException(base + "/api/version answers, and is not Traefik's");
         }
-        return ExistingTraefik.ofApi(
-                TraefikVersion.parse(version.path("Version").asText()), reader.read(this, overview(), templates));
+        return TraefikVersion.parse(version.path("Version").asText());
     }
 
     /** Returns true if Outrider wrote this router of the API's list. */
@@ -132,8 +129,8 @@ public record TraefikApi(URI base, Optional<Key> key) {
     }
 
     /** The pages of a list as they come, with the entries that have that word in their name or rule. */
-    List<MetricsPage.Answer> pages(String path, String search) throws IOException {
-        List<MetricsPage.Answer> all = new ArrayList<>();
+    List<TraefikHttp.Answer> pages(String path, String search) throws IOException {
+        List<TraefikHttp.Answer> all = new ArrayList<>();
         String filter = search.isEmpty() ? "" : "&search=" + URLEncoder.encode(search, StandardCharsets.UTF_8);
         int page = 1;
         while (all.size() < MOST_PAGES) {
@@ -152,9 +149,9 @@ public record TraefikApi(URI base, Optional<Key> key) {
         throw new IOException(base + "/api/" + path + " has more than " + MOST_PAGES + " pages");
     }
 
-    List<JsonNode> entries(String path, List<MetricsPage.Answer> pages) throws IOException {
+    List<JsonNode> entries(String path, List<TraefikHttp.Answer> pages) throws IOException {
         List<JsonNode> all = new ArrayList<>();
-        for (MetricsPage.Answer page : pages) {
+        for (TraefikHttp.Answer page : pages) {
             JsonNode list = json(path, page);
             if (!list.isArray()) {
                 throw new IOException(base + "/api/" + path + " answers no list");
@@ -168,11 +165,13 @@ public record TraefikApi(URI base, Optional<Key> key) {
         return json(path, fetch(path));
     }
 
-    private MetricsPage.Answer fetch(String path) throws IOException {
-        return MetricsPage.fetch(URI.create(base + "/api/" + path), "application/json", key);
+    private TraefikHttp.Answer fetch(String path) throws IOException {
+        return own.isPresent()
+                ? own.get().fetch("/api/" + path)
+                : TraefikHttp.fetch(URI.create(base + "/api/" + path), "application/json");
     }
 
-    private JsonNode json(String path, MetricsPage.Answer answer) throws IOException {
+    private JsonNode json(String path, TraefikHttp.Answer answer) throws IOException {
         try {
             return JSON.readTree(answer.text());
         } catch (JsonProcessingException other) {
@@ -180,7 +179,7 @@ public record TraefikApi(URI base, Optional<Key> key) {
         }
     }
 
-    /** Whether nobody was there, as against an answer that is of no use. */
+    /** Returns true if no server answered, and false if the answer was of no use. */
     public static boolean isSilence(IOException failure) {
         return failure instanceof SocketException
                 || failure instanceof SocketTimeoutException

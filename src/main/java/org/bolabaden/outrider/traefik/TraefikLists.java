@@ -44,7 +44,7 @@ public final class TraefikLists {
 
     private Optional<Whole> whole = Optional.empty();
     private Optional<Adapted> adapted = Optional.empty();
-    private final ProviderFiles provided = new ProviderFiles();
+
     private Map<Path, Long> files = Map.of();
     private long filesChanged = System.nanoTime() - TAKES_A_FILE.toNanos();
 
@@ -63,12 +63,12 @@ public final class TraefikLists {
 
     private record Adapted(Lists http, ApiAdapter.Lists tcp, TraefikConfig config) {}
 
-    private record Parsed(List<MetricsPage.Answer> pages, List<JsonNode> entries) {}
+    private record Parsed(List<TraefikHttp.Answer> pages, List<JsonNode> entries) {}
 
     private record Whole(URI from, long at, Lists lists) {}
 
     /**
-     * What Traefik has now, without Outrider's own routers, and with the TLS options of the user's files.
+     * What Traefik has now, without Outrider's own routers.
      *
      * @param overview as it has just answered
      * @param templates which say where its files are
@@ -94,7 +94,7 @@ public final class TraefikLists {
                                 tcp,
                                 http.oldRules())));
         adapted = Optional.of(now);
-        return now.config().withTlsOptionsOf(provided.read(templates));
+        return now.config();
     }
 
     private static List<JsonNode> withoutOurs(List<JsonNode> routers) {
@@ -206,7 +206,7 @@ public final class TraefikLists {
     }
 
     private List<JsonNode> list(TraefikApi api, String path, String search) throws IOException {
-        List<MetricsPage.Answer> pages = api.pages(path, search);
+        List<TraefikHttp.Answer> pages = api.pages(path, search);
         Parsed last = parsed.get(path + search);
         if (last == null || !last.pages().equals(pages)) {
             last = new Parsed(pages, api.entries(path, pages));

@@ -87,7 +87,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
             return;
         }
         try {
-            String page = MetricsPage.fetch(from.get());
+            String page = TraefikHttp.fetch(from.get());
             last = new Reading(TraefikCounters.read(page), System.nanoTime());
             if (failures >= TOLD_AT) {
                 events.emit(Event.info("traefik_metrics_recovered").reason(from.get() + " answers"));

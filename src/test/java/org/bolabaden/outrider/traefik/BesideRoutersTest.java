@@ -6,8 +6,11 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.bolabaden.outrider.registry.CachePolicy;
+import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.traefik.Renderings.ServiceBuilder;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -65,7 +68,7 @@ class BesideRoutersTest {
         traefik.write(
                 "ours.yaml",
                 Renderings.on("node1.example.org")
-                        .beside(TraefikApi.at(traefik.metrics().resolve("/")).read(new TraefikLists(), List.of()))
+                        .beside(existing(traefik))
                         .with(service)
                         .text());
         await().atMost(Duration.ofSeconds(10))
@@ -134,5 +137,13 @@ class BesideRoutersTest {
                 .isEqualTo("public, max-age=60");
         assertThat(status("nobody.example.org", "/", "")).as("our catch-all").isEqualTo(418);
         assertThat(traefik.logged("error")).isEmpty();
+    }
+
+    private static ExistingTraefik existing(TraefikProcess traefik) throws IOException {
+        TraefikApi api = TraefikApi.at(traefik.metrics().resolve("/"));
+        TraefikConfig running = new TraefikLists().read(api, api.overview(), List.of());
+        return ExistingTraefik.of(
+                new TraefikSnapshot(TraefikConfig.EMPTY, Optional.of(running), api.version()),
+                NodeSettings.Traefik.DEFAULT);
     }
 }

@@ -6,8 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 import org.bolabaden.outrider.traefik.model.Reach;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,9 +19,14 @@ class ProviderFilesTest {
     Path directory;
 
     private ExistingTraefik read() {
-        return ExistingTraefik.ofFiles(new ProviderFiles()
+        return read(Optional.empty());
+    }
+
+    private ExistingTraefik read(Optional<TraefikConfig> api) {
+        TraefikConfig files = new ProviderFiles()
                 .read(List.of(
-                        new Template("builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of()))));
+                        new Template("builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of())));
+        return ExistingTraefik.of(new TraefikSnapshot(files, api, Optional.empty()), NodeSettings.Traefik.DEFAULT);
     }
 
     private void write(String name, String text) throws IOException {
@@ -73,6 +81,8 @@ class ProviderFilesTest {
 
         assertThat(made.rule().reach("b.example.org")).isNotEqualTo(Reach.NOTHING);
         assertThat(read().guards(made.middlewares())).isTrue();
-        assertThat(read().certain().routers()).as("once Traefik itself tells").isEmpty();
+        assertThat(read(Optional.of(TraefikConfig.EMPTY)).routers())
+                .as("once Traefik itself tells")
+                .isEmpty();
     }
 }

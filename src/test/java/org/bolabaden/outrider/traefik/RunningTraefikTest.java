@@ -16,6 +16,7 @@ import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.render.TraefikRouters;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,10 +89,11 @@ class RunningTraefikTest {
                 .start()) {
             traefik.awaitRouter("a0000");
 
-            ExistingTraefik found =
-                    TraefikApi.at(traefik.metrics().resolve("/")).read(new TraefikLists(), List.of());
+            TraefikApi api = TraefikApi.at(traefik.metrics().resolve("/"));
+            TraefikConfig found = new TraefikLists().read(api, api.overview(), List.of());
 
-            assertThat(found.routers()).hasSize(1_101);
+            assertThat(found.http().routers().keySet().stream().filter(name -> name.endsWith("@file")))
+                    .hasSize(1_101);
         }
     }
 

@@ -74,6 +74,7 @@ public final class ConfigurationWarnings {
                 settings.templates().stream().map(NodeSettings.Template::input).collect(Collectors.toSet());
         NodeSettings.Traefik traefik = settings.traefik();
         if (inputs.contains("builtin:traefik-http")
+                && settings.discovery().isEmpty()
                 && traefik.api().isEmpty()
                 && traefik.metrics().isEmpty()) {
             say(

@@ -10,18 +10,18 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
-import javax.net.ssl.HttpsURLConnection;
 
-/** Fetches what Traefik says of itself, at most 32 MiB at once and within some seconds. */
-final class MetricsPage {
+/** Fetches Traefik's metrics and the answers of its API, at most 32 MiB at once and within some seconds. */
+final class TraefikHttp {
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final long WHOLE_NANOS = Duration.ofSeconds(5).toNanos();
     // Some 150,000 lines: more than a thousand services with all their codes and methods.
     private static final int MOST = 32 << 20;
     private static final int CHUNK = 16_384;
 
-    private MetricsPage() {}
+    private TraefikHttp() {}
 
     /**
      * An answer.
@@ -52,42 +52,58 @@ final class MetricsPage {
      * @throws IOException when it cannot be had; the message says why
      */
     static String fetch(URI url) throws IOException {
-        return fetch(url, "text/plain;version=0.0.4", Optional.empty()).text();
+        return fetch(url, "text/plain;version=0.0.4").text();
     }
 
-    /**
-     * The same in another form. The connection is kept for the next question, which saves a handshake of TLS each.
-     *
-     * @param key of an {@link ApiRouter}, which is on this machine: whoever listens here is who it shall be
-     */
-    static Answer fetch(URI url, String accept, Optional<TraefikApi.Key> key) throws IOException {
+    /** The same in another format. The JDK keeps the connection for the next request. */
+    static Answer fetch(URI url, String accept) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);
         connection.setInstanceFollowRedirects(false);
         connection.setRequestProperty("Accept", accept);
-        key.ifPresent(own -> connection.setRequestProperty(TraefikApi.KEY_HEADER, own.text()));
-        if (key.isPresent() && connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(key.get().sockets());
-            // Decrypting a list costs more than all else.
-            connection.setRequestProperty("Accept-Encoding", "gzip");
-            secure.setHostnameVerifier((host, session) -> true);
-        }
         try {
-            int status = connection.getResponseCode();
-            if (status != HttpURLConnection.HTTP_OK) {
-                throw new IOException("the answer has the status " + status);
-            }
-            try (InputStream in = connection.getInputStream()) {
-                return new Answer(
-                        ByteBuffer.wrap(read(in, System.nanoTime())),
-                        "gzip".equals(connection.getContentEncoding()),
-                        Optional.ofNullable(connection.getHeaderField("X-Next-Page")));
-            }
+            Answer answer = answer(
+                    connection.getResponseCode(),
+                    connection::getInputStream,
+                    name -> Optional.ofNullable(connection.getHeaderField(name)));
+            connection.getInputStream().close();
+            return answer;
         } catch (IOException | RuntimeException failed) {
             connection.disconnect();
             throw failed;
         }
+    }
+
+    /** Opens the body of an answer. */
+    interface Body {
+        InputStream open() throws IOException;
+    }
+
+    /** Thrown for an answer whose status is not 200. */
+    static final class StatusException extends IOException {
+        private static final long serialVersionUID = 1L;
+        private final int status;
+
+        StatusException(int status) {
+            super("the answer has the status " + status);
+            this.status = status;
+        }
+
+        int status() {
+            return status;
+        }
+    }
+
+    /** Reads a body to its end, and leaves it open. */
+    static Answer answer(int status, Body body, Function<String, Optional<String>> header) throws IOException {
+        if (status != HttpURLConnection.HTTP_OK) {
+            throw new StatusException(status);
+        }
+        return new Answer(
+                ByteBuffer.wrap(read(body.open(), System.nanoTime())),
+                header.apply("Content-Encoding").equals(Optional.of("gzip")),
+                header.apply("X-Next-Page"));
     }
 
     private static byte[] read(InputStream in, long began) throws IOException {

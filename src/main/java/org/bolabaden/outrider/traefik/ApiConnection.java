@@ -1,0 +1,166 @@
+package org.bolabaden.outrider.traefik;
+
+import io.netty.handler.codec.http.HttpMethod;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.bolabaden.outrider.http.ByteConnection;
+import org.bolabaden.outrider.http.HttpExchange;
+import org.jspecify.annotations.Nullable;
+
+/** A kept connection to Outrider's own router in the Traefik on this machine. It is opened when needed. Not thread-safe. */
+final class ApiConnection implements AutoCloseable {
+    private static final int TIMEOUT_MILLIS = 2_000;
+
+    private final Way way;
+    private final ApiKey key;
+    private final SSLSocketFactory tls;
+    private @Nullable Socket socket;
+
+    /**
+     * An entry point, and the address to come from.
+     *
+     * @param source empty: the one that the system chooses
+     */
+    record Way(InetSocketAddress entryPoint, Optional<InetAddress> source) {
+        URI url() {
+            String host = entryPoint.getAddress().getHostAddress();
+            return URI.create(
+                    "https://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + entryPoint.getPort());
+        }
+    }
+
+    /** Thrown when a server is there, and does not have Outrider's router at that entry point. */
+    static final class NoRouterException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        NoRouterException() {
+            super("Traefik has not loaded " + ApiRouterFile.NAME + " at this entry point");
+        }
+    }
+
+    private record Streams(Socket socket) implements ByteConnection {
+        @Override
+        public int read(byte[] into) throws IOException {
+            return socket.getInputStream().read(into);
+        }
+
+        @Override
+        public void write(byte[] bytes) throws IOException {
+            socket.getOutputStream().write(bytes);
+        }
+
+        @Override
+        public void close() throws IOException {
+            socket.close();
+        }
+    }
+
+    ApiConnection(Way way, ApiKey key, SSLSocketFactory tls) {
+        this.way = way;
+        this.key = key;
+        this.tls = tls;
+    }
+
+    /** Gets a path with its query. If Traefik has closed the kept connection, it asks once more on a new one. */
+    TraefikHttp.Answer fetch(String path) throws IOException {
+        Socket kept = socket;
+        if (kept != null) {
+            try {
+                return ask(kept, path);
+            } catch (TraefikHttp.StatusException | SocketTimeoutException failed) {
+                throw failed;
+            } catch (IOException closed) {
+                return ask(connect(), path);
+            }
+        }
+        return ask(connect(), path);
+    }
+
+    private TraefikHttp.Answer ask(Socket open, String path) throws IOException {
+        socket = open;
+        try {
+            HttpExchange exchange = new HttpExchange(new Streams(open));
+            // Compressed, since decrypting a long list costs more than all else.
+            Map<String, String> headers = Map.of(
+                    "Host",
+                    key.host(),
+                    "Authorization",
+                    key.authorization(),
+                    "Accept",
+                    "application/json",
+                    "Accept-Encoding",
+                    "gzip",
+                    "Connection",
+                    "keep-alive");
+            int status = exchange.ask(HttpMethod.GET, path, headers, new byte[0]);
+            return TraefikHttp.answer(status, () -> exchange, exchange::header);
+        } catch (IOException | RuntimeException failed) {
+            close();
+            throw failed;
+        }
+    }
+
+    private Socket connect() throws IOException {
+        Socket plain = new Socket();
+        try {
+            plain.bind(new InetSocketAddress(way.source().orElse(null), 0));
+            plain.connect(way.entryPoint(), TIMEOUT_MILLIS);
+            plain.setSoTimeout(TIMEOUT_MILLIS);
+            plain.setTcpNoDelay(true);
+            return handshake(plain);
+        } catch (IOException | RuntimeException failed) {
+            plain.close();
+            throw failed;
+        }
+    }
+
+    /** No request, and so no password, is sent before the handshake has shown the router's own TLS options. */
+    private Socket handshake(Socket plain) throws IOException {
+        SSLSocket secure =
+                (SSLSocket) tls.createSocket(plain, key.host(), way.entryPoint().getPort(), true);
+        SSLParameters parameters = secure.getSSLParameters();
+        parameters.setServerNames(List.of(new SNIHostName(key.host())));
+        parameters.setApplicationProtocols(new String[] {ApiRouterFile.ALPN, "http/1.1"});
+        secure.setSSLParameters(parameters);
+        try {
+            secure.startHandshake();
+        } catch (SSLException refused) {
+            // Docker's proxy accepts a connection and ends it while the container is down. Traefik answers with an
+            // alert.
+            if (refused.getCause() instanceof IOException) {
+                throw new SocketException("the connection ended during the handshake");
+            }
+            throw new NoRouterException();
+        }
+        if (!ApiRouterFile.ALPN.equals(secure.getApplicationProtocol())) {
+            throw new NoRouterException();
+        }
+        return secure;
+    }
+
+    @Override
+    public void close() {
+        Socket open = socket;
+        socket = null;
+        try {
+            if (open != null) {
+                open.close();
+            }
+        } catch (IOException alreadyBroken) {
+            // There is nothing left to release.
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package org.bolabaden.outrider.traefik;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.render.Quoting;
+
+/**
+ * The text of {@code outrider-api.yaml}: a router to Traefik's API for this machine and this process alone. It holds no secret.
+ *
+ * <ul>
+ *   <li>The rule is a {@code Host} alone. That reads the same in both rule syntaxes and causes no warning. No other router can take a
+ *       request for that host, so none is reached under these TLS options.
+ *   <li>The TLS options are its own, so that the default ones ({@code sniStrict}, client certificates) do not refuse the handshake.
+ *   <li>The router has TLS at every entry point. A plain entry point then accepts TLS for this host, and its redirect does not apply.
+ * </ul>
+ */
+final class ApiRouterFile {
+    static final String NAME = "outrider-api.yaml";
+
+    /** The protocol that these TLS options prefer. Traefik serves it as HTTP/1.1, and the handshake shows that it has read the file. */
+    static final String ALPN = "http/1.0";
+
+    /** The status of a Traefik whose API is switched off: a second router then takes the host to {@code noop@internal}. */
+    static final int API_OFF = 418;
+
+    /** The status for a client on another machine. Logins and address lists do not use it. */
+    static final int NOT_LOCAL = 412;
+
+    private ApiRouterFile() {}
+
+    /**
+     * The text.
+     *
+     * @param sources this machine's addresses
+     * @param entryPoints at which the router listens besides the default ones
+     */
+    static String text(ApiKey key, List<InetAddress> sources, List<String> entryPoints) {
+        String named = entryPoints.isEmpty()
+                ? ""
+                : routers(":api:named", key, "entryPoints: " + list(entryPoints.stream()) + ", ");
+        return """
+                # Written by Outrider: its own way to Traefik's API. Host name and password are new at each start.
+                tls:
+                  options:
+                    ":api": {alpnProtocols: ["%s"]}
+                http:
+                  middlewares:
+                    ":api": {compress: {}}
+                    ":api:local": {ipAllowList: {sourceRange: %s, rejectStatusCode: %d}}
+                    ":api:password": {basicAuth: {users: ["%s"]}}
+                  routers:
+                """.formatted(ALPN, list(sources.stream().map(InetAddress::getHostAddress)), NOT_LOCAL, key.htpasswd())
+                + routers(":api", key, "")
+                + named;
+    }
+
+    private static String routers(String name, ApiKey key, String entryPoints) {
+        String common = entryPoints + "rule: \"Host(`" + key.host() + "`)\", tls: {options: \":api\"}";
+        return """
+                    "%1$s": {%2$s, priority: 1000000, service: "api@internal", middlewares: [":api:local", ":api:password", ":api"]}
+                    "%1$s:off": {%2$s, priority: 999999, service: "noop@internal"}
+                """.formatted(name, common);
+    }
+
+    private static String list(Stream<String> texts) {
+        return texts.map(Quoting::yaml).collect(Collectors.joining(", ", "[", "]"));
+    }
+}

@@ -1,0 +1,134 @@
+package org.bolabaden.outrider.traefik;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.DiscoverySettings;
+import org.bolabaden.outrider.registry.MachineAddresses;
+import org.bolabaden.outrider.registry.NodeSettings;
+
+/**
+ * Finds Traefik's API and reads it. An address in the settings is the only one that is asked. Without one, the address of the metrics is
+ * tried, and for discovery also Traefik's usual port and Outrider's own router. What answered last is asked first. Not thread-safe.
+ */
+final class ApiSearch {
+    // Where Traefik answers with `api: {insecure: true}` and nothing else.
+    private static final URI USUAL = URI.create("http://127.0.0.1:8080");
+
+    private final OwnWayToApi own = new OwnWayToApi();
+    private Optional<TraefikApi> answering = Optional.empty();
+    private List<URI> searched = List.of();
+    private boolean triedOwn;
+
+    /** Reads what is wanted from an API. */
+    interface Reading<T> {
+        T of(TraefikApi api) throws IOException;
+    }
+
+    /** Thrown if the API was found nowhere. The message names each place with its failure. */
+    static final class NotFoundException extends IOException {
+        private static final long serialVersionUID = 1L;
+        private final boolean silent;
+
+        NotFoundException(List<String> faults, boolean silent) {
+            super(String.join(", ", faults));
+            this.silent = silent;
+        }
+
+        /** Returns true if no server answers where Traefik should. */
+        boolean silent() {
+            return silent;
+        }
+    }
+
+    /** The address that the settings give for the API. */
+    static Optional<URI> configured(NodeSettings settings) {
+        return settings.discovery().flatMap(DiscoverySettings::traefik).or(settings.traefik()::api);
+    }
+
+    /** The API that answered last. */
+    Optional<TraefikApi> answering() {
+        return answering;
+    }
+
+    /** Returns true if Traefik runs, and may load Outrider's own router in a moment. */
+    boolean isPending() {
+        return triedOwn && own.isPending();
+    }
+
+    /**
+     * Reads from the first place that answers.
+     *
+     * @param edge where visitors reach Traefik; empty: only the addresses in the settings are asked
+     * @param refused explains the status with which an entry point's middleware answered
+     */
+    <T> T read(NodeSettings settings, Optional<URI> edge, Reading<T> reading, IntFunction<String> refused)
+            throws NotFoundException {
+        List<URI> named = configured(settings).or(() -> TraefikApi.address(settings.traefik())).stream()
+                .toList();
+        boolean guess = edge.isPresent() && configured(settings).isEmpty();
+        List<String> faults = new ArrayList<>();
+        triedOwn = false;
+        // A guessed place that never answered says nothing about Traefik.
+        boolean silent = !named.isEmpty() || answering.isPresent();
+        for (TraefikApi api :
+                places(guess ? Stream.concat(named.stream(), Stream.of(USUAL)).toList() : named)) {
+            try {
+                return readAt(api, reading);
+            } catch (IOException failed) {
+                faults.add(api + ": " + failed.getMessage());
+                silent &= TraefikApi.isSilence(failed);
+            }
+        }
+        Optional<Path> rendered =
+                ProviderFiles.rendered(settings.templates()).stream().findFirst();
+        if (guess && rendered.isPresent()) {
+            triedOwn = true;
+            try {
+                return readAt(
+                        own.find(
+                                rendered.get(),
+                                settings.traefik(),
+                                ApiWays.of(edge.orElseThrow(), MachineAddresses.read()),
+                                refused),
+                        reading);
+            } catch (IOException failed) {
+                faults.add("through Outrider's own router: " + failed.getMessage());
+                silent = TraefikApi.isSilence(failed);
+            }
+        }
+        throw new NotFoundException(faults, silent);
+    }
+
+    private List<TraefikApi> places(List<URI> addresses) {
+        if (!addresses.equals(searched)) {
+            searched = addresses;
+            answering.ifPresent(TraefikApi::disconnect);
+            answering = Optional.empty();
+        }
+        Map<URI, TraefikApi> places = new LinkedHashMap<>();
+        Stream.concat(answering.stream(), addresses.stream().map(TraefikApi::at))
+                .forEach(api -> places.putIfAbsent(api.base(), api));
+        return List.copyOf(places.values());
+    }
+
+    private <T> T readAt(TraefikApi api, Reading<T> reading) throws IOException {
+        try {
+            T read = reading.of(api);
+            answering = Optional.of(api);
+            return read;
+        } catch (IOException failed) {
+            api.disconnect();
+            // Outrider's own router is searched anew, at the pace that its failure allows.
+            answering = answering.filter(last -> !last.isOwnRouter());
+            throw failed;
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package org.bolabaden.outrider.traefik;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.MachineAddresses;
+import org.bolabaden.outrider.traefik.ApiConnection.Way;
+
+/**
+ * The ways from this machine to the entry points of its own Traefik. None leads to another machine.
+ *
+ * @param addresses this machine's, without link-local ones, which come and go with each container
+ * @param direct one way to each entry point; the first leads to the one for visitors
+ */
+record ApiWays(List<InetAddress> addresses, List<Way> direct) {
+    private static final int HTTPS = 443;
+    private static final int HTTP = 80;
+    // Each costs a refused request, which a ban list may count.
+    private static final int MOST_SOURCES = 6;
+
+    /**
+     * The other entry point's port is known only if the edge is at 443: then it is 80.
+     *
+     * @param edge where visitors reach Traefik
+     */
+    static ApiWays of(URI edge, MachineAddresses machine) {
+        String host = String.valueOf(edge.getHost()).replaceAll("[\\[\\]]", "");
+        InetAddress target = InetAddress.ofLiteral(HostName.isAddress(host) && machine.has(host) ? host : "127.0.0.1");
+        int port = edge.getPort() >= 0 ? edge.getPort() : "https".equals(edge.getScheme()) ? HTTPS : HTTP;
+        return new ApiWays(
+                machine.all().stream()
+                        .filter(address -> !address.isLinkLocalAddress())
+                        .sorted(Comparator.comparing((InetAddress address) -> !address.isLoopbackAddress())
+                                .thenComparing(InetAddress::getHostAddress))
+                        .toList(),
+                (port == HTTPS ? Stream.of(HTTPS, HTTP) : Stream.of(port))
+                        .map(one -> new Way(new InetSocketAddress(target, one), Optional.empty()))
+                        .toList());
+    }
+
+    /** The same entry point from this machine's other addresses, one of which an address list may let in. */
+    List<Way> fromOtherSources(Way way) {
+        InetAddress target = way.entryPoint().getAddress();
+        return addresses.stream()
+                .filter(source -> !source.equals(target) && source.getAddress().length == target.getAddress().length)
+                .limit(MOST_SOURCES)
+                .map(source -> new Way(way.entryPoint(), Optional.of(source)))
+                .toList();
+    }
+}

@@ -1,0 +1,129 @@
+package org.bolabaden.outrider.traefik;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import javax.net.ssl.SSLSocketFactory;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.tls.AnyCertificate;
+import org.bolabaden.outrider.traefik.ApiConnection.Way;
+
+/** Reaches the API of a Traefik that has only {@code api: {}}, through a router of Outrider's own. Not thread-safe. */
+final class OwnWayToApi {
+    // A login or a ban list counts refused requests, so they are not repeated every second.
+    private static final Duration AFTER_REFUSAL = Duration.ofSeconds(15);
+
+    private final ApiKey key = ApiKey.random();
+    private final ApiRouter router;
+    private final Duration afterRefusal;
+    private Optional<SSLSocketFactory> tls = Optional.empty();
+    private Optional<Refusal> refusal = Optional.empty();
+
+    private record Refusal(long at, ApiWays ways, String why) {}
+
+    OwnWayToApi() {
+        this(ApiRouter.PATIENCE, AFTER_REFUSAL);
+    }
+
+    OwnWayToApi(Duration patience, Duration afterRefusal) {
+        this.router = new ApiRouter(key, patience);
+        this.afterRefusal = afterRefusal;
+    }
+
+    /** Returns true if Traefik runs, and may load the router in a moment. */
+    boolean isPending() {
+        return router.isPending();
+    }
+
+    /**
+     * Writes the router, and tries each entry point. Where a middleware refuses, it tries other source addresses too.
+     *
+     * @param rendered the file beside which the router is written
+     * @param refused explains the status with which an entry point's middleware answered
+     * @throws IOException if no way leads to the API; the message says why
+     */
+    TraefikApi find(Path rendered, NodeSettings.Traefik settings, ApiWays ways, IntFunction<String> refused)
+            throws IOException {
+        router.keep(rendered, settings, ways.addresses());
+        Optional<Refusal> recent = refusal.filter(
+                last -> last.ways().equals(ways) && System.nanoTime() - last.at() < afterRefusal.toNanos());
+        if (recent.isPresent()) {
+            throw new IOException(recent.get().why());
+        }
+        List<IOException> failures = new ArrayList<>();
+        for (Way way : ways.direct()) {
+            Optional<TraefikApi> found = attempt(way, failures);
+            if (found.isEmpty()
+                    && status(failures.getLast())
+                            .filter(status -> status != ApiRouterFile.API_OFF)
+                            .isPresent()) {
+                found = first(ways.fromOtherSources(way));
+            }
+            if (found.isPresent()) {
+                router.notIgnored();
+                return found.get();
+            }
+        }
+        throw judge(failures, ways, refused);
+    }
+
+    private Optional<TraefikApi> first(List<Way> ways) throws IOException {
+        Optional<TraefikApi> found = Optional.empty();
+        for (int at = 0; at < ways.size() && found.isEmpty(); at++) {
+            found = attempt(ways.get(at), new ArrayList<>());
+        }
+        return found;
+    }
+
+    private Optional<TraefikApi> attempt(Way way, List<IOException> failures) throws IOException {
+        if (tls.isEmpty()) {
+            tls = Optional.of(AnyCertificate.sockets());
+        }
+        TraefikApi api = new TraefikApi(way.url(), Optional.of(new ApiConnection(way, key, tls.get())));
+        try {
+            var _ = api.version();
+            return Optional.of(api);
+        } catch (IOException failed) {
+            api.disconnect();
+            failures.add(failed);
+            return Optional.empty();
+        }
+    }
+
+    /** The most telling of the failures. Another program may have port 80, so only the first entry point shows that Traefik runs. */
+    private IOException judge(List<IOException> failures, ApiWays ways, IntFunction<String> refused) {
+        List<Integer> statuses =
+                failures.stream().flatMap(failure -> status(failure).stream()).toList();
+        if (!statuses.isEmpty()) {
+            router.notIgnored();
+            String why = explain(statuses, refused);
+            refusal = Optional.of(new Refusal(System.nanoTime(), ways, why));
+            return new IOException(why);
+        }
+        if (failures.getFirst() instanceof ApiConnection.NoRouterException ignored) {
+            router.ignored();
+            return new IOException(ignored.getMessage()
+                    + ", expected a file provider that watches its directory, and traefik.https_entrypoint"
+                    + " in watcher.yaml if the entry point is not among the default ones");
+        }
+        router.absent();
+        return failures.getFirst();
+    }
+
+    private static String explain(List<Integer> statuses, IntFunction<String> refused) {
+        if (statuses.contains(ApiRouterFile.API_OFF)) {
+            return "Traefik's API is switched off, expected 'api: {}' in its settings";
+        }
+        return statuses.contains(ApiRouterFile.NOT_LOCAL)
+                ? "Traefik sees Outrider come from an address that is not this machine's"
+                : refused.apply(statuses.getFirst());
+    }
+
+    private static Optional<Integer> status(IOException failure) {
+        return failure instanceof TraefikHttp.StatusException answer ? Optional.of(answer.status()) : Optional.empty();
+    }
+}

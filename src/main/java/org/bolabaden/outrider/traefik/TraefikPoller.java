@@ -1,0 +1,194 @@
+package org.bolabaden.outrider.traefik;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.observe.Worker;
+import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.registry.DiscoverySettings;
+import org.bolabaden.outrider.registry.Node;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.Stage;
+import org.bolabaden.outrider.render.Proxy;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
+
+/**
+ * Follows the Traefik on this node on a thread of its own, and hands what it reads to the planner and to discovery.
+ *
+ * <p>Without discovery it reads every five seconds. With discovery it asks for the counts four times a second and for the routers once a
+ * second. It reads everything when one of these has changed, and every ten seconds.
+ */
+public final class TraefikPoller implements Stage {
+    private static final Duration SLOW = Duration.ofSeconds(5);
+    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration BETWEEN_COUNTS = Duration.ofMillis(250);
+    private static final Duration BETWEEN_READS = Duration.ofSeconds(10);
+    // Several lists of some pages, each with its own deadline.
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
+
+    private final Supplier<Configuration> files;
+    private final ApiHealth health;
+    private final TraefikReader reader;
+    private final TlsChallengeCache tlsChallenge = new TlsChallengeCache();
+    private final Worker worker;
+    private volatile Planning planner = (snapshot, pending) -> {};
+    private volatile Discovering discovery = (traefik, edge, now, challenge) -> {};
+    private volatile Consumer<TraefikApi> asker = api -> {};
+    private Optional<Configuration> readBy = Optional.empty();
+    private long read = System.nanoTime() - PACE.toNanos();
+    private long paced = read;
+
+    /** The planner's side: it is told after every read, whether or not the API answered. */
+    interface Planning {
+        /**
+         * Takes a snapshot.
+         *
+         * @param pending true if the API is expected to answer in a moment
+         */
+        void take(TraefikSnapshot snapshot, boolean pending);
+    }
+
+    /** Discovery's side: it is told after every read that succeeded while discovery is on. */
+    public interface Discovering {
+        /**
+         * Takes what the API shows, with the TLS options of the user's files and without Outrider's own routers.
+         *
+         * @param edge where the other nodes reach this Traefik
+         * @param tlsChallenge tells whether a certificate resolver uses TLS-ALPN-01; may ask Traefik
+         */
+        void take(TraefikConfig traefik, URI edge, Configuration now, BooleanSupplier tlsChallenge);
+    }
+
+    /**
+     * Reads nothing before its start.
+     *
+     * @param files what the user's files say now
+     */
+    public TraefikPoller(Supplier<Configuration> files, EventSink events) {
+        this.files = files;
+        this.health = new ApiHealth(events);
+        this.reader = new TraefikReader(health);
+        this.worker = new Worker(
+                "traefik-poller",
+                LONGEST_TURN,
+                PACE,
+                Duration.ZERO,
+                this::turn,
+                bug -> events.emit((discovers(files.get().settings())
+                                ? Event.error("discovery_fault")
+                                : Event.warn("traefik_api_failed"))
+                        .reason(bug.toString())));
+    }
+
+    void planWith(Planning listener) {
+        planner = listener;
+    }
+
+    /**
+     * Connects discovery; call it before the start.
+     *
+     * @param everySecond may ask the API for more, on the poller's thread
+     */
+    public void discoverWith(Discovering listener, Consumer<TraefikApi> everySecond) {
+        discovery = listener;
+        asker = everySecond;
+    }
+
+    ApiHealth health() {
+        return health;
+    }
+
+    /** Why Traefik's API cannot be read; empty if it can. */
+    public Optional<String> fault() {
+        return health.fault();
+    }
+
+    @Override
+    public List<Worker> workers() {
+        return List.of(worker);
+    }
+
+    private Duration turn() {
+        Configuration now = files.get();
+        NodeSettings settings = now.settings();
+        if (discovers(settings)) {
+            return fastTurn(now);
+        }
+        if (writesForTraefik(settings)) {
+            reader.read(
+                    settings, Optional.empty(), ApiSearch.configured(settings).isPresent());
+        } else {
+            health.clear();
+        }
+        planner.take(reader.snapshot(), false);
+        // A restart of Traefik takes a second or two.
+        return health.isUnanswered() ? PACE : SLOW;
+    }
+
+    private Duration fastTurn(Configuration now) {
+        long began = System.nanoTime();
+        boolean due = began - paced >= PACE.toNanos();
+        if (reader.hasOtherCounts() || reader.isPending() || (due && mayHaveChanged(now, began))) {
+            read = began;
+            readBy = Optional.of(now);
+            readAndPublish(now);
+        }
+        if (due) {
+            paced = began;
+            reader.api().ifPresent(asker);
+        }
+        Duration left = BETWEEN_COUNTS.minusNanos(System.nanoTime() - began);
+        return left.isNegative() ? Duration.ZERO : left;
+    }
+
+    private boolean mayHaveChanged(Configuration now, long at) {
+        return at - read >= BETWEEN_READS.toNanos()
+                || !readBy.equals(Optional.of(now))
+                || reader.mayHaveChanged(now.settings());
+    }
+
+    /** The planner comes first: a fault in discovery must not hide a login from it. */
+    private void readAndPublish(Configuration now) {
+        URI edge = edge(now);
+        reader.read(now.settings(), Optional.of(edge), true);
+        planner.take(reader.snapshot(), reader.isPending());
+        reader.api()
+                .ifPresentOrElse(
+                        api -> {
+                            discovery.take(
+                                    reader.snapshot().running().orElseThrow(), edge, now, () -> tlsChallenge.ask(api));
+                            QuietWrites.prepare(now.settings().templates());
+                        },
+                        tlsChallenge::forget);
+    }
+
+    static boolean writesForTraefik(NodeSettings settings) {
+        return settings.templates().stream().anyMatch(template -> Proxy.of(template) == Proxy.TRAEFIK);
+    }
+
+    /** A node that reads Docker may have discovery without a Traefik. */
+    private static boolean discovers(NodeSettings settings) {
+        return settings.discovery()
+                .filter(wanted -> wanted.docker().isEmpty()
+                        || ApiSearch.configured(settings).isPresent()
+                        || !ProviderFiles.rendered(settings.templates()).isEmpty())
+                .isPresent();
+    }
+
+    private static URI edge(Configuration now) {
+        return now.settings().discovery().flatMap(DiscoverySettings::edge).orElseGet(() -> {
+            NodeName self = now.registry().nameOf(now.settings().node());
+            String host = Optional.ofNullable(now.registry().nodes().get(self))
+                    .flatMap(Node::address)
+                    .orElse(self.value());
+            return URI.create("https://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host));
+        });
+    }
+}
