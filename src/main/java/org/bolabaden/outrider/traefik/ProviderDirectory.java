@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
     // Traefik goes down without end; a directory of configurations does not.
-    private static final int DEEPEST = 8;
+    static final int DEEPEST = 8;
 
     ProviderDirectory {
         files = List.copyOf(files);
@@ -50,7 +50,7 @@ record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
     }
 
     /** The files that Traefik reads there, sorted. */
-    static List<Path> files(Path directory) throws IOException {
+    private static List<Path> files(Path directory) throws IOException {
         try (Stream<Path> paths = Files.exists(directory) ? Files.walk(directory, DEEPEST) : Stream.empty()) {
             return paths.filter(ProviderDirectory::isProvided)
                     .filter(Files::isRegularFile)
@@ -59,7 +59,7 @@ record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
         }
     }
 
-    private static boolean isProvided(Path path) {
+    static boolean isProvided(Path path) {
         String name = String.valueOf(path.getFileName()).toLowerCase(Locale.ROOT);
         return name.endsWith(".yaml") || name.endsWith(".yml") || name.endsWith(".toml");
     }

@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 import org.bolabaden.outrider.render.Proxy;
 import org.bolabaden.outrider.render.Renderer;
@@ -19,7 +22,7 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /** Reads the user's files in the directories to which Outrider writes for Traefik. Not thread-safe. */
 final class ProviderFiles {
-    private static final Set<String> OWN_FILES = Set.of("outrider-api.yaml", "outrider-acme.yaml", "outrider-hop.yaml");
+    private static final Set<String> OWN_FILES = Set.of(ApiRouterFile.NAME, "outrider-acme.yaml", "outrider-hop.yaml");
 
     private Map<Path, Optional<String>> texts = Map.of();
     private TraefikConfig config = TraefikConfig.EMPTY;
@@ -68,17 +71,25 @@ final class ProviderFiles {
         return ours.stream()
                 .map(Path::getParent)
                 .distinct()
-                .flatMap(directory -> files(directory).stream())
+                .flatMap(directory -> files(directory, 1))
                 .filter(file -> !ours.contains(file) && !OWN_FILES.contains(String.valueOf(file.getFileName())))
                 .distinct()
                 .toList();
     }
 
-    private static List<Path> files(Path directory) {
-        try {
-            return ProviderDirectory.files(directory);
+    /** A directory that cannot be listed is returned like a file, and so counts as unreadable. */
+    private static Stream<Path> files(Path directory, int depth) {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList().stream().flatMap(entry -> {
+                if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+                    return depth < ProviderDirectory.DEEPEST ? files(entry, depth + 1) : Stream.empty();
+                }
+                return Stream.of(entry).filter(ProviderDirectory::isProvided).filter(Files::isRegularFile);
+            });
+        } catch (NoSuchFileException | NotDirectoryException absent) {
+            return Stream.empty();
         } catch (IOException | UncheckedIOException unreadable) {
-            return List.of();
+            return Stream.of(directory);
         }
     }
 }

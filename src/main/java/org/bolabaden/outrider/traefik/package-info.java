@@ -1,7 +1,7 @@
 /**
- * Traefik beside us. In come files for its file provider that were rendered; out goes what is wrong with them: Traefik has
- * no command that says so, and drops everything that the provider had when one file cannot be read. And in come its
- * metrics, out go those of the registry's services.
+ * The Traefik on this node. The package polls its API and files for the planner and for discovery, and plans Outrider's routers beside
+ * the user's. It checks rendered files, since Traefik has no command for that and drops all files of the provider when one cannot be read.
+ * And it reads Traefik's metrics for the registry's services.
  */
 @NullMarked
 package org.bolabaden.outrider.traefik;

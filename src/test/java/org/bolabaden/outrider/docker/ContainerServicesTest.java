@@ -130,4 +130,15 @@ class ContainerServicesTest {
         assertThat(own.offers()).isEmpty();
         assertThat(own.withheld()).containsExactly("dozzle.example.org");
     }
+
+    @Test
+    void everyHostOfARuleInTheSyntaxOfTraefik2IsWithheld() {
+        Map<String, String> labels = Map.of(
+                "outrider.enable", "false", "traefik.http.routers.logs.rule", "Host(`a.example.org`, `b.example.org`)");
+
+        NodeContainers own = OutriderLabels.read(
+                List.of(new Container("logs", "logs", "logs", labels, List.of(), false, Optional.empty())));
+
+        assertThat(own.withheld()).containsExactlyInAnyOrder("a.example.org", "b.example.org");
+    }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *   <li>files of our own, read at a start: the pin, generations, outputs' records, primaries, peers, drains
  *   <li>HAProxy: {@code show servers state}, {@code show stat} in three ways, {@code show info}, {@code show proc},
  *       {@code show sess}, replies to commands, logs of checks and reloads, its files as they are on disk
- *   <li>Traefik: its metrics, its dynamic configuration as rendered and beside ours, with its rules
+ *   <li>Traefik: its metrics, its dynamic configuration as rendered and beside ours (YAML, TOML), labels, rules
  *   <li>answers to checks: HTTP/1 with and without a body and redirects, HTTP/2, gRPC, TCP by text and by expression, Redis,
  *       DNS over UDP and TCP, what commands say; the kernel's routes
  *   <li>sentinels' events and answers, ROLE and INFO of Redis servers

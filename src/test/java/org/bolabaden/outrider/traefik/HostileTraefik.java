@@ -4,12 +4,22 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.fuzz.LinesGrammar;
 import org.bolabaden.outrider.fuzz.Reading;
 import org.bolabaden.outrider.fuzz.Target;
 import org.bolabaden.outrider.fuzz.YamlGrammar;
+import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 import org.bolabaden.outrider.render.Candidate;
+import org.bolabaden.outrider.traefik.model.Element;
+import org.bolabaden.outrider.traefik.model.FileAdapter;
+import org.bolabaden.outrider.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.Rule;
+import org.bolabaden.outrider.traefik.model.RuleException;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /** What Traefik tells of itself, and what others put beside our files for it. */
 public final class HostileTraefik {
@@ -37,11 +47,45 @@ public final class HostileTraefik {
                                 "traefik-file",
                                 input -> judged(new Candidate(template, template.output(), text(input))))
                         .by(new YamlGrammar()),
+                Target.refusing("traefik-rule", RuleException.class, input -> rule(text(input))),
+                Target.answering("traefik-yaml", input -> planned(FileAdapter.read("a.yaml", text(input))))
+                        .by(new YamlGrammar()),
+                Target.answering("traefik-toml", input -> planned(FileAdapter.read("a.toml", text(input))))
+                        .by(new LinesGrammar(0, "\"")),
+                Target.answering("traefik-labels", input -> planned(LabelAdapter.read(labels(text(input)))))
+                        .by(new LinesGrammar(0, "=")),
                 Target.answering("traefik-sibling", input -> {
                             Files.write(beside.resolve("theirs.yml"), input);
                             return judged(new Candidate(other, other.output(), plain));
                         })
                         .by(new YamlGrammar()));
+    }
+
+    private static Reading rule(String text) {
+        var _ = Rule.fault(text, Protocol.HTTP);
+        var _ = Rule.readOrGuess(text).reachOfAnyHost();
+        for (Rule.Syntax syntax : List.of(Rule.Syntax.V3, Rule.Syntax.V2)) {
+            Rule rule = Rule.read(text, syntax);
+            rule.hosts().stream()
+                    .limit(3)
+                    .forEach(host ->
+                            Rule.asWritten(rule.restrictedTo(host).text()).examplePath(host));
+        }
+        return Reading.taken();
+    }
+
+    private static Map<String, String> labels(String text) {
+        return text.lines()
+                .map(line -> line.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, second) -> second));
+    }
+
+    private static Reading planned(TraefikConfig config) {
+        config.http().services().values().forEach(Element::unknownKeys);
+        return Reading.of(
+                !ForeignRouters.of(config, NodeSettings.Traefik.DEFAULT).isEmpty()
+                        && config.unreadableFiles().isEmpty());
     }
 
     private static String text(byte[] input) {

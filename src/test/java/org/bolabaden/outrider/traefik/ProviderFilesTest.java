@@ -36,6 +36,7 @@ class ProviderFilesTest {
     @Test
     void routersOfYamlAndTomlAreSeenAndOursAreNot() throws IOException {
         write("ours.yaml", "http: {routers: {o: {rule: Host(`o`), service: s}}}");
+        write("outrider-hop.yaml", "http: {routers: {h: {rule: Host(`h`), service: s}}}");
         write("a.yml", """
                 http:
                   routers:
@@ -84,5 +85,17 @@ class ProviderFilesTest {
         assertThat(read(Optional.of(TraefikConfig.EMPTY)).routers())
                 .as("once Traefik itself tells")
                 .isEmpty();
+    }
+
+    @Test
+    void aDirectoryThatIsALinkIsReadWithItsSubdirectories() throws IOException {
+        Files.createDirectories(directory.resolve("real/apps"));
+        write("real/apps/a.yaml", "http: {routers: {a: {rule: Host(`a`), service: s}}}");
+        Path link = Files.createSymbolicLink(directory.resolve("link"), directory.resolve("real"));
+
+        TraefikConfig read = new ProviderFiles()
+                .read(List.of(new Template("builtin:traefik-http", link.resolve("ours.yaml"), List.of(), List.of())));
+
+        assertThat(read.http().routers()).containsOnlyKeys("a@file");
     }
 }

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -26,7 +28,10 @@ public final class FileAdapter {
     public static final String UNSEEN = "?@" + PROVIDER;
 
     private static final Pattern RULE = Pattern.compile(
-            "(?im)^(?!\\s*#).*?\\brule[\"']?[ \\t]*[:=]\\s*+(?:[>|][+-]?\\s+|\"{3}\\s*|'{3}\\s*)?(.+)$");
+            "(?im)^(?![ \\t]*+#).*?\\brule[\"']?[ \\t]*[:=]\\s*+(?:[>|][+-]?\\s+|\"{3}\\s*|'{3}\\s*)?(.+)$");
+
+    private static final Pattern TEMPLATED_HOST = Pattern.compile("(?i)\\bHost\\(`([^`\\n]*+)`");
+    private static final Pattern ACTION = Pattern.compile("\\{\\{[^}]{0,200}+}}");
 
     private FileAdapter() {}
 
@@ -88,9 +93,26 @@ public final class FileAdapter {
     }
 
     private static TraefikConfig guessed(String fileName, String text) {
-        return unreadable(
-                fileName,
-                RULE.matcher(text).results().map(rule -> rule.group(1)).toList());
+        Stream<String> written = RULE.matcher(text).results().map(rule -> rule.group(1));
+        boolean mayGuard = text.toLowerCase(Locale.ROOT).contains("middlewares");
+        Stream<String> templated = TEMPLATED_HOST
+                .matcher(text)
+                .results()
+                .map(host -> host.group(1))
+                .filter(host -> mayGuard && host.contains("{{"))
+                .map(FileAdapter::anyValue);
+        return unreadable(fileName, Stream.concat(written, templated).toList());
+    }
+
+    /** The rule for a host such as {@code app.{{ env "DOMAIN" }}}, whatever the template puts in. */
+    private static String anyValue(String host) {
+        // An action that is not closed may stand for all that follows it.
+        return Stream.of(ACTION.matcher(host)
+                        .replaceAll("\n")
+                        .replaceFirst("(?s)\\{\\{.*", "\n")
+                        .split("\n", -1))
+                .map(com.google.re2j.Pattern::quote)
+                .collect(Collectors.joining(".+", "HostRegexp(`^", "$`)"));
     }
 
     private static TraefikConfig unreadable(String fileName, List<String> rules) {
