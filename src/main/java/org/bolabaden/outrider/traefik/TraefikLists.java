@@ -31,6 +31,7 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 public final class TraefikLists {
     private static final String ROUTERS = "http/routers";
     private static final String SERVICES = "http/services";
+    private static final String MIDDLEWARES = "http/middlewares";
     private static final Pattern NEW_MATCHER = Pattern.compile("Header|PathRegexp|HostRegexp\\(`\\^[^(]");
     // Up to so many routers, all of them cost no more than a question for each provider.
     private static final int FEW = 200;
@@ -109,7 +110,7 @@ public final class TraefikLists {
         if (overview.at("/http/routers/total").asInt() <= FEW
                 || ProviderFiles.rendered(templates).isEmpty()) {
             searches = Set.of("");
-            return all(api, list(api, ROUTERS, ""), list(api, SERVICES, ""));
+            return all(api, list(api, ROUTERS, ""), list(api, SERVICES, ""), list(api, MIDDLEWARES, ""));
         }
         long now = System.nanoTime();
         boolean edited = hasEditedFiles(templates, now);
@@ -117,7 +118,7 @@ public final class TraefikLists {
                 || before.filter(last ->
                                 last.from().equals(api.base()) && now - last.at() < BETWEEN_WHOLE_READS.toNanos())
                         .isEmpty()) {
-            Lists lists = all(api, api.list(ROUTERS), api.list(SERVICES));
+            Lists lists = all(api, api.list(ROUTERS), api.list(SERVICES), api.list(MIDDLEWARES));
             whole = Optional.of(new Whole(api.base(), now, lists));
             return lists;
         }
@@ -127,7 +128,7 @@ public final class TraefikLists {
                 known.entryPoints(),
                 renewed(api, ROUTERS, known.routers(), providers),
                 renewed(api, SERVICES, known.services(), providers),
-                list(api, "http/middlewares", ""),
+                renewed(api, MIDDLEWARES, known.middlewares(), providers),
                 known.oldRules());
         whole = before;
         searches = providers.stream().map("@"::concat).collect(Collectors.toSet());
@@ -159,12 +160,16 @@ public final class TraefikLists {
         return now - filesChanged < TAKES_A_FILE.toNanos();
     }
 
-    private Lists all(TraefikApi api, List<JsonNode> routers, List<JsonNode> services) throws IOException {
+    private Lists all(TraefikApi api, List<JsonNode> routers, List<JsonNode> services, List<JsonNode> middlewares)
+            throws IOException {
         return new Lists(
                 list(api, "entrypoints", ""),
                 withoutOurs(routers),
                 services,
-                list(api, "http/middlewares", ""),
+                // Outrider has two of these for each name of another node, and no router of the user's passes them.
+                middlewares.stream()
+                        .filter(one -> !one.path("name").asText().startsWith(":hop"))
+                        .toList(),
                 oldRules(routers));
     }
 
