@@ -62,6 +62,9 @@ class TraefikPollerTest {
                 poller.discoverWith((config, edge, now, challenge) -> discovered.add(config), api -> {});
                 poller.start();
 
+                await().atMost(PATIENCE)
+                        .ignoreExceptions()
+                        .until(() -> traefik.api("http/routers/rest@internal").has("name"));
                 traefik.put(LABELS);
                 await().atMost(PATIENCE)
                         .until(() -> !discovered.isEmpty()
