@@ -10,6 +10,7 @@ import org.bolabaden.outrider.registry.EdgeScheme;
  * The settings of a node's Traefik that decide which hop other nodes may use, and how this node's own routers must stand.
  *
  * @param provable whether Outrider writes the routers for proofs of the way into that Traefik
+ * @param quiet whether that Traefik logs nothing for such a proof, so that it can be repeated often
  * @param carries whether the node can pass requests on by the PROXY hop
  * @param widePriorities those of the routers that take hosts which they do not name, such as a catch-all
  * @param tlsOptions the names of the TLS options that its files define and that ask for no client certificate
@@ -17,6 +18,7 @@ import org.bolabaden.outrider.registry.EdgeScheme;
  */
 public record EdgeFacts(
         boolean provable,
+        boolean quiet,
         boolean carries,
         List<Integer> widePriorities,
         List<String> tlsOptions,

@@ -16,7 +16,7 @@ final class EdgeFactsJson {
     private EdgeFactsJson() {}
 
     static void write(EdgeFacts facts, ObjectNode into) {
-        into.put("provable", facts.provable()).put("carries", facts.carries());
+        into.put("provable", facts.provable()).put("quiet", facts.quiet()).put("carries", facts.carries());
         facts.widePriorities().forEach(into.putArray("wide_priorities")::add);
         facts.tlsOptions().forEach(into.putArray("tls_options")::add);
         facts.doors().forEach((scheme, door) -> {
@@ -40,6 +40,7 @@ final class EdgeFactsJson {
         }
         return Optional.of(new EdgeFacts(
                 from.path("provable").asBoolean(),
+                from.path("quiet").asBoolean(),
                 from.path("carries").asBoolean(),
                 from.path("wide_priorities")
                         .valueStream()

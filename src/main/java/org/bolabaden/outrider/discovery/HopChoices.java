@@ -28,9 +28,8 @@ import org.bolabaden.outrider.registry.Registry;
  */
 record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses nodes, KnownHops known) {
     static final String END_MASQUERADING =
-            "publish Traefik's ports with Docker's userland-proxy switched off, or run Traefik with"
-                    + " network_mode: host, and let no MASQUERADE rule apply between the nodes; never trust the gateway's address, since"
-                    + " strangers can arrive with it too";
+            "let connections from the other nodes reach Traefik's port directly, with no MASQUERADE rule and no docker-proxy between"
+                    + " (docs/discovery.md, \"A Traefik in a bridge network\"); never trust the gateway's address, since strangers can arrive with it too";
 
     static HopChoices of(NodeSettings settings, Registry registry, Map<NodeName, NodeOffers> said, KnownHops known) {
         return new HopChoices(
@@ -97,12 +96,7 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     NodeHop to(NodeDoor door) {
         return goesByProxy(door)
                 ? new NodeHop(door.node(), door.scheme(), NodeHop.Way.PROXY, "", false)
-                : new NodeHop(
-                        door.node(),
-                        door.scheme(),
-                        NodeHop.Way.HEADERS,
-                        whyNoProxy(door),
-                        isBroken(door));
+                : new NodeHop(door.node(), door.scheme(), NodeHop.Way.HEADERS, whyNoProxy(door), isBroken(door));
     }
 
     private boolean isBroken(NodeDoor door) {
@@ -196,7 +190,8 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     String masquerading(NodeDoor door) {
         return door.node()
                 + " sees this node under another address than the one in services.yaml, as happens when Docker's gateway"
-                + " masquerades, so its applications see that address for every visitor of this node; on " + door.node() + ", " + END_MASQUERADING;
+                + " masquerades, so its applications see that address for every visitor of this node; on " + door.node()
+                + ", " + END_MASQUERADING;
     }
 
     /** The entry points that take the PROXY protocol from this node, for HAProxy's file. */
@@ -252,7 +247,8 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                                         .filter(EdgeFacts::provable)
                                         .map(facts -> facts.doors().get(door.scheme()))
                                         .map(Object::toString),
-                                wantsProxy(door)))));
+                                wantsProxy(door),
+                                said(door).facts().filter(EdgeFacts::quiet).isPresent()))));
         return questions;
     }
 

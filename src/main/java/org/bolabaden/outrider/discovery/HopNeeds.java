@@ -101,6 +101,7 @@ public record HopNeeds(
     }
 
     AddressTerms terms() {
-        return new AddressTerms(level == Level.ADDRESS ? List.of() : allowed, ownerOnly());
+        return new AddressTerms(
+                level == Level.ADDRESS ? List.of() : allowed, ownerOnly(), level == Level.FORWARDED && !excused);
     }
 }

@@ -23,8 +23,6 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 record NodeEdge(EntryPoints names, URI url, Optional<URI> plainUrl) {
     private static final int HTTPS = 443;
     private static final int HTTP = 80;
-    private static final List<String> PRIVATE_RANGES =
-            List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "127.0.0.0/8", "fc00::/7", "::1");
 
     /**
      * Finds them by the settings, by their usual names, or by their ports.
@@ -83,7 +81,7 @@ record NodeEdge(EntryPoints names, URI url, Optional<URI> plainUrl) {
     }
 
     private static boolean isPrivate(String host) {
-        return HostName.isAddress(host) && AddressRange.areWith(InetAddress.ofLiteral(host), PRIVATE_RANGES);
+        return HostName.isAddress(host) && AddressRange.areWith(InetAddress.ofLiteral(host), AddressRange.PRIVATE);
     }
 
     private static URI plain(URI url, int port) {

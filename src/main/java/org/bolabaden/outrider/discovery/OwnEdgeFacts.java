@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.traefik.HopRouters;
 import org.bolabaden.outrider.traefik.model.EntryPoint;
 import org.bolabaden.outrider.traefik.model.KeyTree;
@@ -16,6 +17,8 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /** Reads the {@link EdgeFacts} of this node from its Traefik and its settings. Pure. */
 final class OwnEdgeFacts {
+    // Earlier releases log an error when a TCP service has no server.
+    private static final TraefikVersion QUIET = new TraefikVersion(3, 6, 0);
     private static final List<String> EVERY_ADDRESS = List.of("0.0.0.0/0", "::/0");
     private static final List<String> ENCODED_CHARACTERS = List.of(
             "allowEncodedSlash",
@@ -31,6 +34,7 @@ final class OwnEdgeFacts {
     static EdgeFacts of(
             NodeSettings settings,
             TraefikConfig config,
+            Optional<TraefikVersion> version,
             NodeEdge edge,
             OfferRules rules,
             List<Integer> widePriorities) {
@@ -43,6 +47,7 @@ final class OwnEdgeFacts {
         boolean provable = HopRouters.canBeWritten(settings.templates());
         return new EdgeFacts(
                 provable,
+                version.filter(release -> release.isAtLeast(QUIET)).isPresent(),
                 provable
                         && haproxyFile(settings).isPresent()
                         && entryPoints.values().stream().allMatch(OwnEdgeFacts::knowsItsVisitors),

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
@@ -72,10 +73,19 @@ final class OwnOffers {
      * @param url where the other nodes reach this Traefik
      * @param tlsChallenge tells whether a certificate resolver uses TLS-ALPN-01; may ask Traefik
      */
-    synchronized void take(TraefikConfig traefik, URI url, Configuration now, BooleanSupplier tlsChallenge) {
+    synchronized void take(
+            TraefikConfig traefik,
+            Optional<TraefikVersion> version,
+            URI url,
+            Configuration now,
+            BooleanSupplier tlsChallenge) {
         judgedBy = resolved.get();
         again = () -> take(
-                traefik, url, now, () -> advice.filter(EdgeAdvice::tlsChallenge).isPresent());
+                traefik,
+                version,
+                url,
+                now,
+                () -> advice.filter(EdgeAdvice::tlsChallenge).isPresent());
         Registry registry = now.registry();
         NodeEdge edge = NodeEdge.find(url, now.settings().traefik(), traefik.entryPoints());
         OfferRules rules = new OfferRules(
@@ -87,7 +97,7 @@ final class OwnOffers {
                 traefik.http().routers().values().stream().map(Router::provider).collect(Collectors.toSet());
         history = history.seen(judged.offered(), providers, clock.instant()).without(judged.kept());
         EdgeSettings settings = EdgeSettings.read(traefik, edge.names());
-        EdgeFacts facts = OwnEdgeFacts.of(now.settings(), traefik, edge, rules, judged.widePriorities());
+        EdgeFacts facts = OwnEdgeFacts.of(now.settings(), traefik, version, edge, rules, judged.widePriorities());
         publish(new Seen(Optional.of(offers(edge, judged, settings, facts)), judged.home(), judged.containers()));
         advice = Optional.of(new EdgeAdvice(
                 settings,

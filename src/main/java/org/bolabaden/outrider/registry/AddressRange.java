@@ -11,6 +11,10 @@ import java.util.Optional;
  * @param bits how many bits they have in common
  */
 public record AddressRange(InetAddress first, int bits) {
+    /** The addresses that no visitor from the internet has, as both proxies read them. */
+    public static final List<String> PRIVATE =
+            List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "127.0.0.0/8", "fc00::/7", "::1");
+
     /** Reads the written form; empty: it is none. */
     public static Optional<AddressRange> parse(String text) {
         int slash = text.indexOf('/');

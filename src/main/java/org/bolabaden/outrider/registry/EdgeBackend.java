@@ -42,7 +42,7 @@ public final class EdgeBackend {
             headers.put(Hops.HEADER, Hops.LAST);
             headers.put(Hops.FOR, host);
             if (terms.matter()) {
-                headers.put(Hops.LIST, terms.ticket());
+                headers.put(Hops.LIST, terms.forwarded() ? Hops.OF_NODE : terms.ticket());
             }
             return headers;
         }

@@ -25,13 +25,16 @@ public final class Hops {
     public static final String LAST = "2";
 
     /**
-     * The header that says how the visitor's address was taken care of: {@link #OF_VISITOR}, {@link #OF_NODE}, or the address list that
+     * The header that says how the visitor's address was taken care of: {@link #OF_VISITOR}, {@link #OF_PRIVATE}, {@link #OF_NODE}, or the address list that
      * the visitor's node has applied. Every release overwrites it at the first node, so a visitor cannot forge it.
      */
     public static final String LIST = "X-Outrider-List";
 
-    /** In {@link #LIST}: the connection has the visitor's address by the PROXY protocol, and that is not the address of a node. */
+    /** In {@link #LIST}: the connection has the visitor's address by the PROXY protocol, and that is a public one. */
     public static final String OF_VISITOR = "visitor";
+
+    /** The same for a private address that is not a node's. */
+    public static final String OF_PRIVATE = "private";
 
     /** In {@link #LIST}: a node itself asks, so the owner is right to see a node's address. */
     public static final String OF_NODE = "node";

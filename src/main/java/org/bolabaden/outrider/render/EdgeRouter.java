@@ -119,8 +119,7 @@ public record EdgeRouter(
     }
 
     public String unlisted() {
-        String ticket = rules.guard().map(own -> own.terms().ticket()).orElse("");
-        return "(" + rule() + ") && (" + HopRules.ONCE + " || " + HopRules.TWICE + ") && !" + by(ticket);
+        return rules.refused();
     }
 
     /** Leaves out the key in {@link #to}. */

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.render;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
+import org.bolabaden.outrider.registry.AddressRange;
 
 /**
  * What the built-in templates need for discovered routes besides {@link EdgeRouter}s: for HAProxy the listener and the backends of the
@@ -53,6 +54,11 @@ public record HopModel(
                 pools.stream().map(Backend::structure).toList(),
                 watched,
                 List.of());
+    }
+
+    /** The ranges of private addresses, separated by spaces. */
+    public String privateRanges() {
+        return String.join(" ", AddressRange.PRIVATE);
     }
 
     /** Changes with the authorities, so that HAProxy is reloaded for new ones. */

@@ -1,10 +1,12 @@
 package org.bolabaden.outrider.render;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.AddressRange;
 import org.bolabaden.outrider.registry.AddressTerms;
 import org.bolabaden.outrider.registry.Hops;
 import org.bolabaden.outrider.registry.RouteLeg;
@@ -72,15 +74,36 @@ public record HopRules(
     }
 
     /**
-     * The sender has taken care of the address. A request that claims to have the visitor's address and has a node's was misread: Traefik
-     * ignores the PROXY header of a sender that it does not trust.
+     * The sender has taken care of the address, and this Traefik has understood it.
+     *
+     * <p>Traefik ignores the PROXY header and X-Forwarded-For of a sender that it does not trust, as when a masquerade begins. So a request
+     * is refused that claims a public address and has a private one, or claims a visitor's and has a node's.
      */
     private String accepted(AddressTerms wanted) {
-        String visitor = header(Hops.LIST, Hops.OF_VISITOR)
-                + peers.stream().map(peer -> " && !ClientIP(`" + peer + "`)").collect(Collectors.joining());
-        return Stream.of(header(Hops.LIST, wanted.ticket()), header(Hops.LIST, Hops.OF_NODE), "(" + visitor + ")")
+        List<String> notPublic = Stream.concat(
+                        AddressRange.PRIVATE.stream(),
+                        peers.stream()
+                                .filter(peer ->
+                                        !AddressRange.areWith(InetAddress.ofLiteral(peer), AddressRange.PRIVATE)))
+                .toList();
+        return Stream.of(
+                        byHeaders(wanted),
+                        header(Hops.LIST, Hops.OF_NODE),
+                        "(" + header(Hops.LIST, Hops.OF_VISITOR) + " && !" + from(notPublic) + ")",
+                        "(" + header(Hops.LIST, Hops.OF_PRIVATE) + (peers.isEmpty() ? "" : " && !" + from(peers)) + ")")
                 .distinct()
                 .collect(Collectors.joining(" || ", "(", ")"));
+    }
+
+    private String byHeaders(AddressTerms wanted) {
+        String ticket = wanted.ticket().isEmpty()
+                ? "!HeaderRegexp(`" + Hops.LIST + "`, `.`)"
+                : header(Hops.LIST, wanted.ticket());
+        return wanted.forwarded() && !peers.isEmpty() ? "(" + ticket + " && " + from(peers) + ")" : ticket;
+    }
+
+    private static String from(List<String> ranges) {
+        return ranges.stream().map(range -> "ClientIP(`" + range + "`)").collect(Collectors.joining(" || ", "(", ")"));
     }
 
     static String header(String name, String value) {

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.registry.Node;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Stage;
+import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.render.Proxy;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
@@ -39,7 +40,7 @@ public final class TraefikPoller implements Stage {
     private final TlsChallengeCache tlsChallenge = new TlsChallengeCache();
     private final Worker worker;
     private volatile Planning planner = (snapshot, pending) -> {};
-    private volatile Discovering discovery = (traefik, edge, now, challenge) -> {};
+    private volatile Discovering discovery = (traefik, version, edge, now, challenge) -> {};
     private volatile Consumer<TraefikApi> asker = api -> {};
     private Optional<Configuration> readBy = Optional.empty();
     private long read = System.nanoTime() - PACE.toNanos();
@@ -63,7 +64,12 @@ public final class TraefikPoller implements Stage {
          * @param edge where the other nodes reach this Traefik
          * @param tlsChallenge tells whether a certificate resolver uses TLS-ALPN-01; may ask Traefik
          */
-        void take(TraefikConfig traefik, URI edge, Configuration now, BooleanSupplier tlsChallenge);
+        void take(
+                TraefikConfig traefik,
+                Optional<TraefikVersion> version,
+                URI edge,
+                Configuration now,
+                BooleanSupplier tlsChallenge);
     }
 
     /**
@@ -163,7 +169,11 @@ public final class TraefikPoller implements Stage {
                 .ifPresentOrElse(
                         api -> {
                             discovery.take(
-                                    reader.snapshot().running().orElseThrow(), edge, now, () -> tlsChallenge.ask(api));
+                                    reader.snapshot().running().orElseThrow(),
+                                    reader.snapshot().version(),
+                                    edge,
+                                    now,
+                                    () -> tlsChallenge.ask(api));
                             QuietWrites.prepare(now.settings().templates());
                         },
                         tlsChallenge::forget);

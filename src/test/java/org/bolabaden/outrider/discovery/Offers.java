@@ -85,7 +85,7 @@ final class Offers {
         return with(
                 said,
                 said.home(),
-                Optional.of(new EdgeFacts(true, carries, List.of(), List.of(), Map.of(EdgeScheme.HTTPS, door))));
+                Optional.of(new EdgeFacts(true, true, carries, List.of(), List.of(), Map.of(EdgeScheme.HTTPS, door))));
     }
 
     /** An entry point that takes the PROXY protocol from these ranges. */

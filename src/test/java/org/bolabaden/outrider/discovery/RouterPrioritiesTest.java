@@ -58,7 +58,9 @@ class RouterPrioritiesTest {
 
         assertThat(here(here).guard(shop))
                 .hasValue(new RouteLeg.Guard(
-                        Offers.priority(shop.route()) + 1, new AddressTerms(List.of("10.8.0.0/24"), false), List.of()));
+                        Offers.priority(shop.route()) + 1,
+                        new AddressTerms(List.of("10.8.0.0/24"), false, false),
+                        List.of()));
         assertThat(here(at("10.8.0.1", route(HOST))).guard(shop)).isEmpty();
     }
 

@@ -112,7 +112,7 @@ public final class DiscoveredServices {
 
     private RouteLeg leg(EdgeScheme scheme, List<Backend> backends) {
         boolean here = nodes.stream().anyMatch(Node::local);
-        AddressTerms terms = new AddressTerms(allowed, ownerOnly);
+        AddressTerms terms = new AddressTerms(allowed, ownerOnly, false);
         Map<NodeName, URI> edges = new LinkedHashMap<>();
         backends.stream()
                 .filter(backend -> !backend.local())
@@ -140,7 +140,7 @@ public final class DiscoveredServices {
                                 name,
                                 host,
                                 Optional.of(path),
-                                new AddressTerms(allowed, ownerOnly),
+                                new AddressTerms(allowed, ownerOnly, false),
                                 false,
                                 Optional.empty()),
                         new NodeName(node.name()),

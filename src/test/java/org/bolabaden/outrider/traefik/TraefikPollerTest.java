@@ -59,7 +59,7 @@ class TraefikPollerTest {
             List<TraefikConfig> discovered = new CopyOnWriteArrayList<>();
             try (TraefikPoller poller = new TraefikPoller(() -> configuration, event -> {})) {
                 RunningTraefik planner = RunningTraefik.following(poller, () -> settings, () -> {}, event -> {});
-                poller.discoverWith((config, edge, now, challenge) -> discovered.add(config), api -> {});
+                poller.discoverWith((config, version, edge, now, challenge) -> discovered.add(config), api -> {});
                 poller.start();
 
                 await().atMost(PATIENCE)

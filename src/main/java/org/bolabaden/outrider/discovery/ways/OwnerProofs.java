@@ -19,8 +19,9 @@ public final class OwnerProofs {
      * @param address where the entry point is
      * @param settings how its node says that it is set, in any form; empty: the node has no routers for proofs
      * @param wantsProxy whether both nodes are set up for the PROXY hop
+     * @param quiet whether its Traefik logs nothing for a try
      */
-    public record Question(Endpoint address, Optional<String> settings, boolean wantsProxy) {}
+    public record Question(Endpoint address, Optional<String> settings, boolean wantsProxy, boolean quiet) {}
 
     private record Watched(Optional<Question> question, ProofSchedule schedule, long due) {}
 
@@ -63,7 +64,7 @@ public final class OwnerProofs {
         return new Watched(
                 Optional.of(question),
                 schedule,
-                System.nanoTime() + schedule.pause().toNanos());
+                System.nanoTime() + schedule.pause(question.quiet()).toNanos());
     }
 
     /**

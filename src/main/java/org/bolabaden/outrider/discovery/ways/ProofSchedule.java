@@ -22,8 +22,8 @@ record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
     private static final Duration QUICKLY = Duration.ofMillis(250);
     private static final Duration DOUBTING = Duration.ofMillis(500);
     private static final Duration WHILE_LACKING = Duration.ofSeconds(30);
-    // Traefik 3.0 logs an error for each try.
-    private static final Duration WHILE_WELL = Duration.ofMinutes(5);
+    private static final Duration WHILE_WELL = Duration.ofSeconds(10);
+    private static final Duration WHILE_LOGGED = Duration.ofMinutes(5);
 
     static ProofSchedule of(Optional<HopProof> proof) {
         return new ProofSchedule(proof, 0, 0);
@@ -49,13 +49,17 @@ record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
         return new ProofSchedule(found, 0, well ? 0 : misses + 1);
     }
 
-    /** The time until the next try. It doubles while something is lacking. */
-    Duration pause() {
+    /**
+     * The time until the next try. It doubles while something is lacking.
+     *
+     * @param quiet whether the other node's Traefik logs nothing for a try
+     */
+    Duration pause(boolean quiet) {
         if (doubts > 0) {
             return DOUBTING;
         }
         if (misses == 0) {
-            return WHILE_WELL;
+            return quiet ? WHILE_WELL : WHILE_LOGGED;
         }
         Duration grown = QUICKLY.multipliedBy(1L << Math.clamp(misses - QUICK_TRIES, 0, QUICK_TRIES));
         return grown.compareTo(WHILE_LACKING) < 0 ? grown : WHILE_LACKING;

@@ -32,7 +32,7 @@ class ProofScheduleTest {
         ProofSchedule doubting = after(ProofSchedule.of(WELL), 1, NO_PROXY);
 
         assertThat(doubting.proof()).isEqualTo(WELL);
-        assertThat(doubting.pause()).isLessThan(Duration.ofSeconds(1));
+        assertThat(doubting.pause(true)).isLessThan(Duration.ofSeconds(1));
         assertThat(after(doubting, 1, NO_PROXY).proof()).isEqualTo(NO_PROXY);
     }
 
@@ -44,9 +44,10 @@ class ProofScheduleTest {
 
     @Test
     void aDeadNodeKeepsItsProofAndIsAskedEverMoreSeldom() {
-        assertThat(after(ProofSchedule.of(WELL), 1, Optional.empty()).pause()).isLessThan(Duration.ofSeconds(1));
+        assertThat(after(ProofSchedule.of(WELL), 1, Optional.empty()).pause(true))
+                .isLessThan(Duration.ofSeconds(1));
         assertThat(after(ProofSchedule.of(WELL), 1_000, Optional.empty()))
                 .matches(schedule ->
-                        schedule.proof().equals(WELL) && schedule.pause().equals(Duration.ofSeconds(30)));
+                        schedule.proof().equals(WELL) && schedule.pause(true).equals(Duration.ofSeconds(30)));
     }
 }
