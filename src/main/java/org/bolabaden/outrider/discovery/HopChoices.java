@@ -57,12 +57,13 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                 .toList();
     }
 
-    /** The entry points of the other nodes. */
+    /** The entry points of the other nodes, but not the plain ones if this node redirects all plain requests itself. */
     Stream<NodeDoor> doors() {
+        boolean redirects = own().filter(said -> said.entryPoints().redirects()).isPresent();
         return offers.keySet().stream()
                 .filter(node -> !node.equals(self))
                 .flatMap(node -> Stream.of(EdgeScheme.values()).map(scheme -> new NodeDoor(node, scheme)))
-                .filter(door -> edge(door).isPresent());
+                .filter(door -> edge(door).isPresent() && !(redirects && door.scheme() == EdgeScheme.HTTP));
     }
 
     Optional<URI> edge(NodeDoor door) {
