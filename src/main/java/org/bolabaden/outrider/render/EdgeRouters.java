@@ -69,14 +69,13 @@ final class EdgeRouters {
     }
 
     /**
-     * Whether a route may share its routers: a whole host for everybody. A drain is proven by the name of its router, and a login needs
-     * {@link Hops#FOR}, so such routes have their own.
+     * Whether a route may share its routers: a whole host for everybody. A drain is proven by the name of its router, so a drained
+     * route has its own.
      */
     private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, RouteLeg leg) {
         return route.rule().equals("Host(`" + route.host() + "`)")
                 && !leg.terms().matter()
                 && leg.guard().isEmpty()
-                && !route.login()
                 && !route.sticky()
                 && !(plan.service().hasLocal() && isPassedOver(plan))
                 && (leg.way() != RouteLeg.Way.HEADERS || hasProvenCertificates(others(plan, leg)));
