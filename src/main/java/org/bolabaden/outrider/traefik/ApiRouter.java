@@ -62,6 +62,11 @@ final class ApiRouter {
         }
     }
 
+    /** Returns true if this or an earlier process has written the file. */
+    static boolean exists(Path rendered) {
+        return Files.exists(rendered.resolveSibling(ApiRouterFile.NAME));
+    }
+
     private Optional<String> guessedEntryPoint() {
         return attempt < 2
                 ? Optional.empty()

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.traefik;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,11 +18,16 @@ final class OwnWayToApi {
     // A login or a ban list counts refused requests, so they are not repeated every second.
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(15);
 
+    // A Traefik that is starting ends handshakes for a moment. One that passes TLS through to a stopped container does
+    // so for good.
+    private static final int STARTING_POLLS = 5;
+
     private final ApiKey key = ApiKey.random();
     private final ApiRouter router;
     private final Duration afterRefusal;
     private Optional<SSLSocketFactory> tls = Optional.empty();
     private Optional<Refusal> refusal = Optional.empty();
+    private int unfinishedHandshakes;
 
     private record Refusal(long at, ApiWays ways, String why) {}
 
@@ -40,7 +46,7 @@ final class OwnWayToApi {
     }
 
     /**
-     * Writes the router, and tries each entry point. Where a middleware refuses, it tries other source addresses too.
+     * Tries each entry point, and writes the router if Traefik runs without it. Where a middleware refuses, it tries other source addresses too.
      *
      * @param rendered the file beside which the router is written
      * @param refused explains the status with which an entry point's middleware answered
@@ -48,7 +54,9 @@ final class OwnWayToApi {
      */
     TraefikApi find(Path rendered, NodeSettings.Traefik settings, ApiWays ways, IntFunction<String> refused)
             throws IOException {
-        router.keep(rendered, settings, ways.addresses());
+        if (ApiRouter.exists(rendered)) {
+            router.keep(rendered, settings, ways.addresses());
+        }
         Optional<Refusal> recent = refusal.filter(
                 last -> last.ways().equals(ways) && System.nanoTime() - last.at() < afterRefusal.toNanos());
         if (recent.isPresent()) {
@@ -68,7 +76,14 @@ final class OwnWayToApi {
                 return found.get();
             }
         }
-        throw judge(failures, ways, refused);
+        IOException failure = judge(failures, ways, refused);
+        unfinishedHandshakes = failures.getFirst() instanceof ConnectException ? 0 : unfinishedHandshakes + 1;
+        // A Traefik that starts beside a file that it may not read never starts its file provider. So the first file
+        // waits for Traefik.
+        if (!TraefikApi.isSilence(failure) || unfinishedHandshakes > STARTING_POLLS) {
+            router.keep(rendered, settings, ways.addresses());
+        }
+        throw failure;
     }
 
     private Optional<TraefikApi> first(List<Way> ways) throws IOException {

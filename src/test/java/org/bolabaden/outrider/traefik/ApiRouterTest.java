@@ -230,11 +230,19 @@ class ApiRouterTest {
     }
 
     @Test
-    void theFileStaysClosedWhileTraefikIsAbsent(@TempDir Path directory) throws IOException {
+    void whileTraefikIsAbsentNoFileIsMadeThatCouldStopItsStartAndAClosedOneStaysClosed(@TempDir Path directory)
+            throws IOException {
         own = new OwnWayToApi(Duration.ZERO, Duration.ZERO);
         ApiWays nowhere = ways(FreePorts.next());
 
-        for (int tries = 0; tries < 3; tries++) {
+        Path file = directory.resolve(ApiRouterFile.NAME);
+        for (int tries = 0; tries < 10; tries++) {
+            assertThatThrownBy(() -> find(directory, nowhere)).isInstanceOf(IOException.class);
+        }
+        assertThat(file).doesNotExist();
+
+        ApiRouter.write(file, directory.resolve("outrider.yaml"), "# of an earlier process", false);
+        for (int tries = 0; tries < 10; tries++) {
             assertThatThrownBy(() -> find(directory, nowhere))
                     .matches(failure -> TraefikApi.isSilence((IOException) failure));
         }
