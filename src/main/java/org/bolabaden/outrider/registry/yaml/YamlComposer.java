@@ -103,7 +103,7 @@ public final class YamlComposer<V> {
                 // The library copies all of a line anew for each buffer that it reads of it.
                 .setBufferSize(Math.max(SMALLEST_BUFFER, longestLine(text) / MOST_BUFFERS))
                 .build();
-        this.events = new ParserImpl(settings, new StreamReader(settings, text));
+        this.events = new ParserImpl(settings, new StreamReader(settings, new WholeCharacters(text)));
         this.resolver = schema.getScalarResolver();
         this.mostValues = mostValues;
         this.builder = builder;
