@@ -82,12 +82,16 @@ final class OutriderLabels {
                                 + " another published port");
             } else {
                 String name = value.indexOf(',') < 0 ? container.name() : container.name() + "-" + inside;
-                offers.add(new PublishedService(
-                        Section.TCP,
-                        name.replaceAll("[^A-Za-z0-9._-]", "-"),
-                        clients,
-                        published.get().published(),
-                        Optional.empty()));
+                offer(
+                        container,
+                        TCP,
+                        value,
+                        new PublishedService(
+                                Section.TCP,
+                                name.replaceAll("[^A-Za-z0-9._-]", "-"),
+                                clients,
+                                published.get().published(),
+                                Optional.empty()));
             }
         }
     }
@@ -109,12 +113,30 @@ final class OutriderLabels {
             stays(container, HTTP, value, unpublished(inside.orElse(0)));
             return;
         }
-        offers.add(new PublishedService(
-                Section.HTTP,
-                host.group(1).toLowerCase(Locale.ROOT),
-                0,
-                published.get().published(),
-                Optional.empty()));
+        offer(
+                container,
+                HTTP,
+                value,
+                new PublishedService(
+                        Section.HTTP,
+                        host.group(1).toLowerCase(Locale.ROOT),
+                        0,
+                        published.get().published(),
+                        Optional.empty()));
+    }
+
+    /** A name or a port that no registry may have concerns its container alone. */
+    private void offer(Container container, String label, String value, PublishedService service) {
+        if (PublishedService.canBe(service)) {
+            offers.add(service);
+        } else {
+            stays(
+                    container,
+                    label,
+                    value,
+                    "no service can be made of it; expected a name of at most 200 characters that begins with a"
+                            + " letter or a digit, and a port from 1 to 65535");
+        }
     }
 
     private static Optional<Port> published(Container container, int inside) {

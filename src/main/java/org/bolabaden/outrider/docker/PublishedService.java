@@ -26,7 +26,10 @@ public record PublishedService(Section section, String name, int port, int publi
 
     /** With a dot in it: else it is a name of one node's own. */
     static boolean isHost(String name) {
-        return HostName.isValid(name) && !HostName.isAddress(name) && name.indexOf('.') > 0;
+        return HostName.isValid(name)
+                && !HostName.isAddress(name)
+                && name.indexOf('.') > 0
+                && Character.isLetterOrDigit(name.charAt(0));
     }
 
     private static boolean isPort(int port) {
