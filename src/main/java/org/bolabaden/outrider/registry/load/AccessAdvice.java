@@ -82,8 +82,11 @@ public final class AccessAdvice {
         } else if (!alone && isReachedByOthers()) {
             say(
                     "peers.token_file",
-                    "is not set, so that whoever answers at another node's address is believed what it has drained; expected a file"
-                            + " with a token that is the same on all nodes");
+                    "is not set, so that whoever answers at another node's address is believed what it has drained"
+                            + (settings.discovery().isPresent()
+                                    ? ", which host names it serves, and which routes are closed: it can take their visitors, or have them refused"
+                                    : "")
+                            + "; expected a file with a token that is the same on all nodes");
         }
     }
 

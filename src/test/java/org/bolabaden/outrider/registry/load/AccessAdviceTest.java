@@ -18,6 +18,19 @@ class AccessAdviceTest {
     @TempDir
     Path directory;
 
+    @Test
+    void withDiscoveryAMissingPeersTokenOpensTheVisitorsToo() throws ConfigurationException {
+        ConfigurationFiles files = new ConfigurationFiles(directory)
+                .with("watcher.yaml", "node: node1", "discovery: {}", "api: {listen: '10.8.0.1:1', token_file: t}")
+                .with("services.yaml", "version: 1", "nodes: {node1: {}, node2: {}}");
+        DistributionSettings none = new DistributionSettings(DistributionSettings.Method.NONE, Optional.empty());
+
+        assertThat(AccessAdvice.of(files.read().settings(), files.registry(), none))
+                .singleElement()
+                .asString()
+                .contains("peers.token_file", "drained", "host names", "visitors");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
