@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.DiscoveryStatus;
+import org.bolabaden.outrider.discovery.ShownRule;
 import org.bolabaden.outrider.discovery.WrittenService;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Service;
@@ -128,7 +129,7 @@ public final class DiscoveredJson {
                 status.unserved().stream()
                         .map(one -> new Refused(
                                 one.requests().host(),
-                                one.requests().rule(),
+                                ShownRule.of(one.requests().rule()),
                                 one.requests().scheme().word(),
                                 one.node().value(),
                                 one.reason()))
@@ -163,7 +164,7 @@ public final class DiscoveredJson {
                 .map(route -> new Route(
                         service.name().value(),
                         route.router(),
-                        route.rule(),
+                        ShownRule.of(route.rule()),
                         route.login(),
                         route.since(),
                         service.backends().stream()

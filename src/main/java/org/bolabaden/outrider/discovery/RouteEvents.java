@@ -25,7 +25,7 @@ final class RouteEvents {
                 events.add(Event.info("route_found")
                         .service(name)
                         .reason(nodes(route.nodes()) + " serves "
-                                + route.route().rule() + ", so that all nodes do"));
+                                + ShownRule.of(route.route().rule()) + ", so that all nodes do"));
             } else if (route.isGone() && served) {
                 events.add(Event.warn("route_lost")
                         .service(name)

@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.discovery;
+
+import java.util.List;
+import org.bolabaden.outrider.traefik.model.Rule;
+
+/** A rule for logs and answers. The value that a rule expects of a header or a query may be a key that passes a login. Pure. */
+public final class ShownRule {
+    private static final String HIDDEN = "***";
+
+    private ShownRule() {}
+
+    /** The rule of an offered route, with those values hidden. */
+    public static String of(String rule) {
+        Rule read = Rule.asWritten(rule);
+        return read.matchers().anyMatch(ShownRule::hasValue) ? hidden(read).text() : rule;
+    }
+
+    private static Rule hidden(Rule rule) {
+        return switch (rule) {
+            case Rule.All all ->
+                new Rule.All(all.parts().stream().map(ShownRule::hidden).toList());
+            case Rule.Any any ->
+                new Rule.Any(any.parts().stream().map(ShownRule::hidden).toList());
+            case Rule.Not not -> new Rule.Not(hidden(not.part()));
+            case Rule.Matcher matcher ->
+                hasValue(matcher) ? Rule.Matcher.of(matcher.name(), List.of(matcher.argument(), HIDDEN)) : matcher;
+        };
+    }
+
+    private static boolean hasValue(Rule.Matcher matcher) {
+        return matcher.arguments().size() > 1;
+    }
+}
