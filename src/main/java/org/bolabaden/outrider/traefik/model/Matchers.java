@@ -14,6 +14,9 @@ final class Matchers {
     private static final Set<String> OF_HOST_PATTERNS = Set.of("hostregexp", "hostsniregexp");
     private static final Set<String> OF_PATHS = Set.of("path", "pathprefix", "pathregexp");
 
+    // The memory that compiling takes grows with the square of the length.
+    private static final int LONGEST_PATTERN = 4_096;
+
     private Matchers() {}
 
     static boolean isOfHost(Matcher matcher) {
@@ -26,12 +29,18 @@ final class Matchers {
 
     static Optional<Pattern> compile(String name, String argument) {
         try {
-            return OF_HOST_PATTERNS.contains(name) || name.equals("pathregexp")
+            return (OF_HOST_PATTERNS.contains(name) || name.equals("pathregexp")) && isSafeToCompile(argument)
                     ? Optional.of(Pattern.compile(argument))
                     : Optional.empty();
         } catch (PatternSyntaxException invalid) {
             return Optional.empty();
         }
+    }
+
+    /** RE2/J never ends when it folds the case of some letters beyond ASCII. A pattern that is not compiled perhaps matches. */
+    private static boolean isSafeToCompile(String pattern) {
+        boolean beyondAscii = pattern.contains("\\x{") || pattern.chars().anyMatch(c -> c > 0x7f);
+        return pattern.length() <= LONGEST_PATTERN && !(beyondAscii && pattern.contains("(?"));
     }
 
     static Optional<String> namedHost(Matcher matcher) {

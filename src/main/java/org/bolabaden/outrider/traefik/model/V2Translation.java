@@ -11,9 +11,9 @@ import org.bolabaden.outrider.traefik.model.Rule.Syntax;
  * names, is always translated. A form that both have with different meanings is translated as the syntax says.
  */
 record V2Translation(Syntax syntax) {
-    // {name} or {name:pattern}, where the pattern may have counts in braces.
+    // {name} or {name:pattern}, where the pattern may have counts in braces. Not the braces of \p{L} or \x{ff}.
     private static final Pattern PLACEHOLDER =
-            Pattern.compile("\\{[A-Za-z_][A-Za-z0-9_-]*+(?::((?:[^{}]++|\\{[^{}]*+})*+))?}");
+            Pattern.compile("(?<!\\\\[pPx])\\{[A-Za-z_][A-Za-z0-9_-]*+(?::((?:[^{}]++|\\{[^{}]*+})*+))?}");
 
     Rule of(Rule rule) {
         return switch (rule) {

@@ -47,6 +47,8 @@ class RuleTest {
             HostRegexp(`^APP`)                                             ; ALL
             HostRegexp(`(`)                                                ; SOME
             Path(`/a`) || Path(`/b`) || Host(`b`)                          ; PATHS
+            HostRegexp(`[a-\\x{ffff}]`)                                    ; SOME
+            HostRegexp(`^\\p{L}+\\.example\\.org$`)                        ; ALL
             Path(`/a`) || Method(`GET`)                                    ; SOME
             !PathPrefix(`/`)                                               ; NOTHING
             Host(`app.example.org`) && Tomorrow(`x`)                       ; SOME
