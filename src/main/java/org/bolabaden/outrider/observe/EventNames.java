@@ -53,6 +53,8 @@ public final class EventNames {
             "haproxy_traffic_fault",
             "haproxy_up",
             "haproxy_worker_changed",
+            "hop_lost",
+            "hop_proven",
             "internal_fault",
             "isolated",
             "isolation_ended",
