@@ -2,7 +2,9 @@
 
 import contextlib
 import os
+import re
 import socket
+from dataclasses import dataclass
 
 from .farm import Group
 from .processes import await_that, running
@@ -24,6 +26,14 @@ defaults
 """
 
 
+@dataclass(frozen=True)
+class Server:
+    backend: str
+    name: str
+    address: str
+    in_rotation: bool
+
+
 class Runtime:
     """The runtime socket; one connection a command."""
 
@@ -40,15 +50,26 @@ class Runtime:
                 parts.append(part)
         return b"".join(parts).decode()
 
-    def in_rotation(self) -> dict[str, bool]:
-        """Whether each server takes traffic, by its name."""
-        state = {}
+    def servers(self) -> list[Server]:
+        found = []
         for line in self.ask("show servers state").splitlines()[2:]:
             columns = line.split()
             if len(columns) > 8:
                 running, admin, weight = int(columns[5]) == 2, int(columns[6]), int(columns[7])
-                state[columns[3]] = running and weight > 0 and not admin & OUT_BITS
-        return state
+                found.append(Server(columns[1], columns[3], columns[4], running and weight > 0 and not admin & OUT_BITS))
+        return found
+
+    def in_rotation(self) -> dict[str, bool]:
+        """Whether each server takes traffic, by its name."""
+        return {server.name: server.in_rotation for server in self.servers()}
+
+    def worker(self) -> int:
+        """The id of the process that answers at the socket; 0 while none does."""
+        try:
+            pid = re.search(r"^Pid: (\d+)", self.ask("show info"), re.MULTILINE)
+        except OSError:
+            return 0
+        return int(pid[1]) if pid else 0
 
 
 def configuration(directory: str, groups: list[Group], check: str | None, ports: dict[str, int] | None = None) -> str:

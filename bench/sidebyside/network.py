@@ -1,9 +1,11 @@
 """Hosts of their own, as network namespaces on one machine, and links between them that lose packets or are cut."""
 
+import contextlib
 import ctypes
 import itertools
 import os
 import subprocess
+from collections.abc import Iterator
 
 PREFIX = f"ob{os.getpid()}"
 _stars = itertools.count()
@@ -136,12 +138,33 @@ class Lan:
     def enter(self, host: str) -> None:
         """Puts the calling thread on that host, for the rest of its life: what it opens then is opened there."""
         with open(f"/var/run/netns/{self.name(host)}") as namespace:
-            if _libc.setns(namespace.fileno(), _CLONE_NEWNET) != 0:
-                raise OSError(ctypes.get_errno(), "setns")
+            _enter(namespace.fileno())
+
+    @contextlib.contextmanager
+    def entered(self, host: str) -> Iterator[None]:
+        """Puts the calling thread on that host until the block ends. Threads that it starts meanwhile are there too."""
+        with open("/proc/thread-self/ns/net") as before:
+            self.enter(host)
+            try:
+                yield
+            finally:
+                _enter(before.fileno())
+
+    def route(self, network: str, host: str) -> None:
+        """Gives that host every address of the network, and the other hosts a route to it."""
+        _run("ip", "-n", self.name(host), "route", "add", "local", network, "dev", "lo")
+        for other in self._hosts:
+            if other != host:
+                _run("ip", "-n", self.name(other), "route", "add", network, "via", self.address(host))
 
 
 _CLONE_NEWNET = 0x40000000
 _libc = ctypes.CDLL(None, use_errno=True)
+
+
+def _enter(namespace: int) -> None:
+    if _libc.setns(namespace, _CLONE_NEWNET) != 0:
+        raise OSError(ctypes.get_errno(), "setns")
 
 
 def available(lossy: bool = True) -> bool:

@@ -31,7 +31,7 @@ def free_port() -> int:
 _handed_out: set[int] = set()
 
 
-def await_that(what: str, condition, seconds: float, process: subprocess.Popen | None = None):
+def await_that(what: str, condition, seconds: float, process: subprocess.Popen | None = None, pause: float = 0.005):
     """Returns the condition's first true value; raises when it takes longer, or when the process ends meanwhile."""
     deadline = time.monotonic() + seconds
     while True:
@@ -42,7 +42,7 @@ def await_that(what: str, condition, seconds: float, process: subprocess.Popen |
             raise Missed(f"{what}: process ended with {process.returncode}")
         if time.monotonic() > deadline:
             raise Missed(f"{what}: not within {seconds:g} s")
-        time.sleep(0.005)
+        time.sleep(pause)
 
 
 @contextlib.contextmanager
@@ -55,7 +55,7 @@ def running(command: list[str], log_path: str, env: dict[str, str] | None = None
     try:
         yield process
     except Missed as missed:
-        raise Missed(f"{missed}\n{command[0]} said:\n{tail(log_path)}") from None
+        raise Missed(f"{missed}\n{log_path} ends with:\n{tail(log_path)}") from None
     finally:
         stop(process)
 

@@ -71,7 +71,7 @@ class Node:
         await_that("haproxy.cfg is rendered", lambda: os.path.exists(f"{directory}/haproxy.cfg"), PATIENCE)
         command = ["haproxy", "-W", "-db", "-S", f"{sockets}/m", "-f", f"{directory}/haproxy.cfg"]
         stack.enter_context(running(command, os.path.join(directory, "haproxy.log")))
-        await_that("HAProxy answers", lambda: self.worker(), PATIENCE)
+        await_that("HAProxy answers", lambda: self.runtime.worker(), PATIENCE)
 
     def traefik(self) -> int:
         """Starts Traefik with its own throttle of 2 s as short as it can be; returns the port of its entry point."""
@@ -91,12 +91,6 @@ class Node:
         with open(path + ".next", "w") as file:
             file.write(text)
         os.rename(path + ".next", path)
-
-    def worker(self) -> int:
-        try:
-            return int(re.search(r"^Pid: (\d+)", self.runtime.ask("show info"), re.MULTILINE)[1])
-        except (OSError, TypeError):
-            return 0
 
     def reload_events(self) -> list[float]:
         events = json.loads(self.api.get("/api/v1/events?limit=1000"))
@@ -158,12 +152,12 @@ def _live(node: Node) -> bool:
 
 def _haproxys_own(node: Node) -> float:
     """From the command on the master socket to the first answer of another worker, in ms."""
-    before, began = node.worker(), time.monotonic()
+    before, began = node.runtime.worker(), time.monotonic()
     with socket.socket(socket.AF_UNIX) as connection:
         connection.connect(node.master.path)
         connection.sendall(b"reload\n")
         connection.shutdown(socket.SHUT_WR)
-        await_that("another worker", lambda: node.worker() not in (0, before), PATIENCE)
+        await_that("another worker", lambda: node.runtime.worker() not in (0, before), PATIENCE)
     taken = 1000 * (time.monotonic() - began)
     # The sidecar puts the new worker right before the next trial.
     time.sleep(1)
@@ -223,9 +217,9 @@ def _under_load(directory: str, artefact: str, reloads: int) -> list[str]:
         stack.callback(load.kill)
         time.sleep(1)
         for trial in range(reloads):
-            before = node.worker()
+            before = node.runtime.worker()
             node.write("services.yaml", base + _service(f"more{trial}", free_port(), good))
-            await_that("another worker", lambda: node.worker() not in (0, before), PATIENCE)
+            await_that("another worker", lambda: node.runtime.worker() not in (0, before), PATIENCE)
             time.sleep(0.3)
         said, _ = load.communicate(timeout=seconds + 30)
     if load.returncode != 0 or shutil.which("wrk") is None:
