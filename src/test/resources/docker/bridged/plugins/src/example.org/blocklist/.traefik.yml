@@ -1,0 +1,5 @@
+displayName: Blocklist
+type: middleware
+import: example.org/blocklist
+summary: Refuses one address.
+testData: {}
