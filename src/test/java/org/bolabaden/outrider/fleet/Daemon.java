@@ -4,12 +4,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** One program of a node: started in the node's directory, and stopped by its process id. All its runs write to one log. */
 public abstract class Daemon {
+    /** How long a test waits for a fleet. Three JVMs that start at once on a busy machine can take over a minute. */
+    static final Duration PATIENCE = Duration.ofMinutes(2);
+
     private final FleetNode node;
     private final Path log;
     private volatile Process process;

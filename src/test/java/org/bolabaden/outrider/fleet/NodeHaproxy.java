@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.bolabaden.outrider.blackbox.Sidecar;
 
 /** A node's HAProxy, on the file that Outrider renders. Its start waits for that file. */
 public final class NodeHaproxy extends Daemon {
@@ -45,7 +44,7 @@ public final class NodeHaproxy extends Daemon {
     @Override
     List<String> prepare() {
         await("HAProxy's file on " + node().name())
-                .atMost(Sidecar.PATIENCE)
+                .atMost(Daemon.PATIENCE)
                 .failFast(() -> {
                     if (!Files.exists(rendered()) && !node().outrider().isRunning()) {
                         throw new AssertionError(

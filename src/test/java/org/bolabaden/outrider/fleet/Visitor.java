@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import org.bolabaden.outrider.blackbox.Sidecar;
 
 /** A client with one source address. It keeps a connection for each node and host, as a browser does. For one thread at a time. */
 public final class Visitor implements AutoCloseable {
@@ -42,7 +41,7 @@ public final class Visitor implements AutoCloseable {
     /** Asks until the answer has that status. */
     public Answer awaitStatus(int status, FleetNode node, Visit visit) {
         return await(status + " for " + visit + " at " + node.name())
-                .atMost(Sidecar.PATIENCE)
+                .atMost(Daemon.PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .pollInSameThread()
                 .until(() -> ask(node, visit), answer -> answer.status() == status);
