@@ -54,7 +54,8 @@ record OfferHistory(List<OfferedRoute> routes, Set<String> missed, Map<String, I
                 .forEach(route -> empty.put(route.provider(), emptied.getOrDefault(route.provider(), now)));
         List<OfferedRoute> next = new ArrayList<>();
         for (OfferedRoute route : offered) {
-            OfferedRoute known = before.remove(route.key());
+            OfferedRoute known =
+                    before.remove(before.containsKey(route.key()) ? route.key() : formerKey(route, offered));
             next.add(known == null ? route : route.after(known));
         }
         Set<String> lacking = new HashSet<>();
@@ -74,6 +75,16 @@ record OfferHistory(List<OfferedRoute> routes, Set<String> missed, Map<String, I
         next.removeIf(route -> route.gone().filter(gone -> isOver(gone, now)).isPresent());
         next.sort(Comparator.comparing(OfferedRoute::key));
         return new OfferHistory(next, lacking, empty);
+    }
+
+    /** An earlier release left the entry point's name in front of some routers. Such a route keeps its age and its excuses. */
+    private String formerKey(OfferedRoute route, List<OfferedRoute> offered) {
+        return routes.stream()
+                .filter(old -> old.isUnderSameRule(route) && old.router().endsWith("-" + route.router()))
+                .map(OfferedRoute::key)
+                .filter(key -> offered.stream().noneMatch(other -> other.key().equals(key)))
+                .findFirst()
+                .orElse(route.key());
     }
 
     /** The same without those: their routers are there, and for this node alone now, so that nobody else may ask them. */

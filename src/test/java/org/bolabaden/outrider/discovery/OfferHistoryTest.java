@@ -33,6 +33,22 @@ class OfferHistoryTest {
     }
 
     @Test
+    void aRouteThatAnEarlierReleaseCalledByItsEntryPointKeepsItsExcuse() {
+        String rule = "Host(`a.org`)";
+        OfferedRoute released =
+                Offers.needing(Offers.route("a.org", rule, "websecure-app", 80, at(0)), HopNeeds.unjudged(List.of()));
+        OfferedRoute judged = Offers.needing(
+                Offers.route("a.org", rule, "app", 80, at(1)), HopNeeds.of(HopNeeds.Level.ADDRESS, "a plugin", false));
+
+        assertThat(OfferHistory.of(List.of(released))
+                        .seen(List.of(judged), Set.of("docker"), at(1))
+                        .routes())
+                .singleElement()
+                .matches(route -> route.router().equals("app@docker")
+                        && Offers.needs(route).excused());
+    }
+
+    @Test
     void aRouteIsGoneWhenTwoLooksInARowLackIt() {
         look(1, DOCKER, WIKI);
         assertThat(served()).containsExactly(SHOP.host(), WIKI.host());
