@@ -20,7 +20,7 @@ TWIN_RATE = 50
 POLL = 0.02
 HOW = (
     "Four nodes in network namespaces, each a Traefik and an Outrider, on the files that Outrider renders. Two have a container. Of the other two, "
-    "one has a HAProxy and so the PROXY hop, and one has the hop by headers. *Time:* the three ways are asked in turns, over TLS; a new visitor has "
+    "one has a HAProxy (with OpenSSL's default groups, whatever the machine's openssl.cnf says) and so the PROXY hop, and one has the hop by headers. *Time:* the three ways are asked in turns, over TLS; a new visitor has "
     "a new address, and the time of its own handshake is left out. *Reloads:* each is caused by a change of services.yaml; "
     f"{visitors.CROWD} visitors keep their connections, and every other request is a POST. A request has failed unless it gets 200 and its own "
     f"visitor's address within {visitors.GIVES_UP:g} s. *A dead twin:* the same two containers are twins by their routers and plain backends by "

@@ -109,7 +109,8 @@ class Node:
     def start_haproxy(self) -> None:
         path = f"{self._directory}/haproxy.cfg"
         await_that(f"{self.name} renders HAProxy's file", lambda: os.path.exists(path), PATIENCE)
-        self._start("haproxy", ["haproxy", "-W", "-db", "-S", f"{self._sockets}/m", "-f", path])
+        # OpenSSL's own defaults, as in HAProxy's image. A machine whose openssl.cnf puts P-384 first makes each handshake three times as dear.
+        self._start("haproxy", ["haproxy", "-W", "-db", "-S", f"{self._sockets}/m", "-f", path], {"OPENSSL_CONF": os.devnull})
 
     def ways(self) -> set[str]:
         """How this node reaches OWNER and TWIN, as its Outrider says."""
