@@ -63,6 +63,7 @@ public final class DiscoveryStage implements Stage {
     // Of the worker.
     private Map<NodeName, NodeOffers> written;
     private boolean working;
+    private boolean awaiting = true;
 
     /**
      * Knows what an earlier process knew, and asks nobody yet.
@@ -258,7 +259,11 @@ public final class DiscoveryStage implements Stage {
             keepAuthorities(now.settings());
             // Before the file: Traefik asks for a certificate as soon as it has a name.
             shareChallenges(now.settings());
-            if (remerge(now)) {
+            boolean other = remerge(now);
+            // The first files wait for the nodes, and only a new plan ends that wait.
+            boolean lastAnswered = awaiting && !awaitsNodes();
+            awaiting &= !lastAnswered;
+            if (other || lastAnswered) {
                 changed.run();
             }
             // After visitors have what is new: a disk may take its time.
