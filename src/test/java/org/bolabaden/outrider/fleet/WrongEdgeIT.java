@@ -44,11 +44,12 @@ class WrongEdgeIT {
             await().atMost(Daemon.PATIENCE)
                     .until(() -> Files.exists(birch.outrider().rendered()));
             assertThat(fleet.visitor(Source.STRANGER)
-                            .ask(birch, "http://blog.example.org/")
+                            .ask(birch, "http://blog.example.org/admin")
                             .status())
                     .isNotIn(0, 200);
             assertThat(birch.outrider().rendered()).content().doesNotContain(edge);
-            assertThat(requests).isEmpty();
+            // alder itself checks its container at that edge, by the path /.
+            assertThat(requests).noneMatch(line -> line.contains("/admin"));
         }
     }
 }
