@@ -13,33 +13,45 @@ import org.bolabaden.outrider.registry.NodeName;
 record HomeShadows(NodeName self, String name, HostOffers host) {
 
     Stream<Forwarding.Closed> closed() {
-        // A host for which this node keeps a router at home, such as its dashboard's, is each node's own.
-        if (host.homeOf(self).stream().anyMatch(router -> !host.widePriorities().contains(router.priority()))) {
+        // A host that no node offers and that this node keeps at home too, such as its dashboard's, is each node's own.
+        if (host.routes().isEmpty()
+                && host.homeOf(self).stream()
+                        .anyMatch(router -> !host.widePriorities().contains(router.priority()))) {
             return Stream.empty();
         }
+        return Stream.of(EdgeScheme.values()).flatMap(this::closed);
+    }
+
+    private Stream<Forwarding.Closed> closed(EdgeScheme scheme) {
         return host.home().entrySet().stream()
-                .filter(one -> !one.getKey().equals(self) && !getsAllRequests(one.getKey()))
+                .filter(one -> !one.getKey().equals(self) && !getsAllRequests(one.getKey(), scheme))
                 .flatMap(one -> one.getValue().stream())
-                .filter(router -> !router.rule().isEmpty()
-                        && router.priority() > RouterPriorities.LAST + 1
-                        && !isHere(router.rule()))
-                .flatMap(router -> router.schemes().stream().sorted().map(scheme -> closed(router, scheme)));
+                .filter(router -> !router.rule().isEmpty() && router.priority() > RouterPriorities.LAST + 1)
+                .filter(router -> router.schemes().contains(scheme) && !isCovered(router, scheme))
+                .map(router -> closed(router, scheme));
     }
 
     /** Whether that node alone offers routes for the host, and one of them is for all of it: then it judges every request itself. */
-    private boolean getsAllRequests(NodeName node) {
+    private boolean getsAllRequests(NodeName node, EdgeScheme scheme) {
         return host.routes().keySet().equals(Set.of(node))
-                && host.routesOf(node).stream().anyMatch(OfferedRoute::whole);
+                && host.routesOf(node).stream()
+                        .anyMatch(route -> route.whole() && route.leg(scheme).isPresent());
     }
 
-    /** Whether a route or a router of this node has that very rule. */
-    private boolean isHere(String rule) {
-        return host.allRoutes().anyMatch(route -> route.rule().equals(rule))
-                || host.homeOf(self).stream().anyMatch(router -> router.rule().equals(rule));
+    /** Whether an offered route, or a router of this node, takes the same requests with no lower priority. */
+    private boolean isCovered(NodeOffers.HomeRouter shadow, EdgeScheme scheme) {
+        return host.allRoutes()
+                        .filter(route -> route.rule().equals(shadow.rule()))
+                        .anyMatch(route -> route.leg(scheme)
+                                .filter(leg -> leg.priority() >= shadow.priority())
+                                .isPresent())
+                || host.homeOf(self).stream()
+                        .anyMatch(router -> router.rule().equals(shadow.rule())
+                                && router.schemes().contains(scheme));
     }
 
     private Forwarding.Closed closed(NodeOffers.HomeRouter router, EdgeScheme scheme) {
-        int priority = RouterPriorities.of(self, scheme, host).standingIn(router.rule(), router.priority());
+        int priority = RouterPriorities.of(self, scheme, host).standingIn(router.priority());
         return new Forwarding.Closed(name, router.rule(), scheme, priority);
     }
 }

@@ -86,6 +86,14 @@ public record OfferedRoute(
                 && allowed().equals(other.allowed());
     }
 
+    /** Whether Traefik could not choose between both by their priorities, at an entry point that both have. */
+    boolean ranksLike(OfferedRoute other) {
+        return legs.entrySet().stream()
+                .anyMatch(own -> other.leg(own.getKey())
+                        .filter(leg -> leg.priority() == own.getValue().priority())
+                        .isPresent());
+    }
+
     /** The same with what carries over from an earlier look: its age, and its excuses. */
     OfferedRoute after(OfferedRoute known) {
         Map<EdgeScheme, OfferedLeg> next = new EnumMap<>(legs);

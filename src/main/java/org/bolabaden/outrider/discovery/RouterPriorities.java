@@ -60,24 +60,25 @@ record RouterPriorities(
     /** Below every label of that route. */
     int below(SharedRoute shared) {
         String rule = shared.route().rule();
+        int claimed = Stream.concat(shared.owners().values().stream(), shared.apart().values().stream())
+                .flatMap(route -> route.leg(scheme).stream())
+                .mapToInt(OfferedLeg::priority)
+                .min()
+                .orElse(0);
         int[] atHome = home.stream()
-                .filter(router -> router.rule().isEmpty() || router.rule().equals(rule))
+                .filter(router ->
+                        router.rule().isEmpty() || (router.rule().equals(rule) && router.priority() >= claimed))
                 .mapToInt(NodeOffers.HomeRouter::priority)
                 .toArray();
-        IntStream claimed = Stream.concat(shared.owners().values().stream(), shared.apart().values().stream())
-                .flatMap(route -> route.leg(scheme).stream())
-                .mapToInt(OfferedLeg::priority);
-        int lowest = IntStream.concat(claimed, IntStream.of(atHome)).min().orElse(0);
-        boolean here = shared.owners().containsKey(self) || shared.apart().containsKey(self) || atHome.length > 0;
-        return here ? unlessZero(lowest - 1, -1) : standingIn(rule, lowest);
+        int lowest = IntStream.of(atHome).reduce(claimed, Math::min);
+        boolean here = shared.isClaimedBy(self) || atHome.length > 0;
+        return here ? unlessZero(lowest - 1, -1) : standingIn(lowest);
     }
 
     /** For a label that this node does not have: one below it, unless another route may need that place, and above the router for no host. */
-    int standingIn(String rule, int priority) {
-        boolean taken = others.stream()
-                .anyMatch(other -> other.priority() < priority
-                        && other.priority() >= priority - 2
-                        && !other.rule().equals(rule));
+    int standingIn(int priority) {
+        boolean taken =
+                others.stream().anyMatch(other -> other.priority() < priority && other.priority() >= priority - 2);
         return Math.max(LAST + 1, taken ? priority : priority - 1);
     }
 
@@ -93,8 +94,9 @@ record RouterPriorities(
                 .flatMap(label -> label.leg(scheme))
                 .filter(leg -> others.stream()
                         .filter(other -> !other.rule().equals(shared.route().rule()))
-                        .noneMatch(other -> other.priority() > leg.priority()
-                                && other.priority() <= unlessZero(leg.priority() + 1, 1)))
+                        .flatMapToInt(other -> IntStream.of(other.priority(), Math.max(LAST + 1, other.priority())))
+                        .noneMatch(
+                                priority -> priority > leg.priority() && priority <= unlessZero(leg.priority() + 1, 1)))
                 .map(leg -> unlessZero(leg.priority() + 1, 1))
                 .map(OptionalInt::of)
                 .orElse(OptionalInt.empty());
@@ -122,7 +124,8 @@ record RouterPriorities(
 
     private Optional<OfferedRoute> own(SharedRoute shared) {
         return labels.stream()
-                .filter(label -> label.isUnderSameRule(shared.route()))
+                .filter(label -> label.isUnderSameRule(shared.route())
+                        && (shared.isClaimedBy(self) || label.isOfTheSame(shared.route())))
                 .findFirst();
     }
 

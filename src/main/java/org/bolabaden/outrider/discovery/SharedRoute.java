@@ -38,6 +38,11 @@ record SharedRoute(
         return settled ? List.of() : List.copyOf(apart.keySet());
     }
 
+    /** Whether that node has the route, as an owner or apart. */
+    boolean isClaimedBy(NodeName node) {
+        return owners.containsKey(node) || apart.containsKey(node);
+    }
+
     boolean isGone() {
         return owners.values().stream().allMatch(route -> route.gone().isPresent());
     }

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.ServiceName;
 
@@ -58,7 +59,10 @@ final class SharedRoutes {
         Set<String> served = new HashSet<>();
         byRule.values().stream().filter(SharedRoutes::isServed).forEach(claims -> served.add(host(claims)));
         // Of a name that somebody serves, no earlier rule is kept: it would take requests that are his.
-        List<List<Claim>> groups = new ArrayList<>(byRule.values());
+        List<List<Claim>> groups = new ArrayList<>();
+        byRule.values()
+                .forEach(claims ->
+                        groups.addAll(chosen.apply(host(claims)).isEmpty() ? byRank(claims) : List.of(claims)));
         groups.removeIf(claims -> !isServed(claims) && served.contains(host(claims)));
         groups.forEach(claims -> claims.sort(FIRST));
         groups.sort(Comparator.comparing(List::getFirst, FIRST));
@@ -68,6 +72,19 @@ final class SharedRoutes {
             shared.put(name, shared(name, claims, chosen.apply(host(claims))));
         });
         return List.copyOf(shared.values());
+    }
+
+    /** Different applications under one rule are no contest where their priorities differ: as on one host, the higher one gets the requests. */
+    private static List<List<Claim>> byRank(List<Claim> claims) {
+        List<List<Claim>> ranks = new ArrayList<>();
+        for (Claim claim : claims.stream().sorted(FIRST).toList()) {
+            Stream.<Predicate<OfferedRoute>>of(claim.route()::isOfTheSame, claim.route()::ranksLike)
+                    .flatMap(fits -> ranks.stream()
+                            .filter(rank -> fits.test(rank.getFirst().route())))
+                    .findFirst()
+                    .ifPresentOrElse(rank -> rank.add(claim), () -> ranks.add(new ArrayList<>(List.of(claim))));
+        }
+        return ranks;
     }
 
     private static boolean isServed(List<Claim> claims) {

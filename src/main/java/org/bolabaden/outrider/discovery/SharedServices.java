@@ -87,10 +87,11 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, Registr
                         .noneMatch(service -> service.section() == Section.HTTP && service.isCalled(host));
     }
 
-    /** One for each rule and scheme, though several nodes may keep the same router at home. */
+    /** The highest one for each rule and scheme: several nodes may have such a router. */
     private static List<Forwarding.Closed> distinct(Stream<Forwarding.Closed> closed) {
         Map<String, Forwarding.Closed> first = new LinkedHashMap<>();
-        closed.forEach(one -> first.putIfAbsent(one.scheme() + one.rule(), one));
+        closed.forEach(one -> first.merge(
+                one.scheme() + one.rule(), one, (known, other) -> other.priority() > known.priority() ? other : known));
         return List.copyOf(first.values());
     }
 

@@ -208,6 +208,20 @@ class HopChoicesTest {
         });
     }
 
+    @Test
+    void anotherApplicationWithTheSameRuleAndAHigherPriorityGetsTheRequestsAsOnOneHost() throws Exception {
+        String rule = "Host(`" + SHOP + "`)";
+        offers.put(Offers.HERE, telling(at("10.8.0.1", Offers.ranking(route(SHOP), 100)), true, door()));
+        has(2, route(SHOP, rule, "guarded", 80, Offers.NOW, 101));
+
+        assertThat(shared().registry().services().values())
+                .filteredOn(service -> !service.hasLocal())
+                .singleElement()
+                .satisfies(service -> assertThat(
+                                service.route().orElseThrow().legs().getFirst().priority())
+                        .isEqualTo(101));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "localhost", "[::1]", "10.8.0.1", "10.8.0.3", "192.168.1.1", "0.0.0.0"})
     void aPeerThatNamesAnEdgeWhichIsNotItsOwnGetsNoVisitors(String edge) throws Exception {
