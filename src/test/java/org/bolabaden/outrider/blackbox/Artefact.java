@@ -20,11 +20,15 @@ public final class Artefact {
     /** What ran to its end: exit code and both outputs. */
     public record Ended(int exit, String out, String err) {}
 
+    public static boolean isNative() {
+        return System.getProperty("outrider.artefact", "jvm").equals("native");
+    }
+
     public static List<String> command(String... arguments) {
         Path build = Path.of(System.getProperty("outrider.build.directory", "target"))
                 .toAbsolutePath();
         List<String> command = new ArrayList<>();
-        if (System.getProperty("outrider.artefact", "jvm").equals("native")) {
+        if (isNative()) {
             command.add(build.resolve("outrider").toString());
         } else {
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

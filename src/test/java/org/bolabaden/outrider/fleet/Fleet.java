@@ -42,9 +42,7 @@ public final class Fleet implements AutoCloseable {
 
     /** That many nodes, with a certificate for {@code *.example.org}. No Traefik, HAProxy or Outrider runs yet. */
     public Fleet(Path directory, int count) throws IOException {
-        Requirement.require(
-                "root".equals(System.getProperty("user.name")),
-                "network namespaces need root: run as root to test this");
+        requireRoot();
         this.directory = directory;
         pki = new Pki(directory.resolve("authority"));
         Files.writeString(peersToken(), UUID.randomUUID().toString());
@@ -61,6 +59,13 @@ public final class Fleet implements AutoCloseable {
         nodes = List.copyOf(hosts);
         certify("*.example.org");
         services("");
+    }
+
+    /** Skips the test without root; with {@code CI=true} it fails. */
+    public static void requireRoot() {
+        Requirement.require(
+                "root".equals(System.getProperty("user.name")),
+                "network namespaces need root: run as root to test this");
     }
 
     public List<FleetNode> nodes() {

@@ -1,0 +1,51 @@
+package org.bolabaden.outrider.oracle;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import org.bolabaden.outrider.fleet.FleetNode;
+import org.bolabaden.outrider.fleet.Source;
+import org.bolabaden.outrider.fleet.Visit;
+import org.bolabaden.outrider.fleet.Visitor;
+
+/**
+ * A set-up with one open container on each node. It goes into the same files as a batch of set-ups, so a node that serves another
+ * node's marker has heard of all that node's containers.
+ */
+record Markers(SetUp setUp) {
+    private static final String CONTAINER = """
+            nodes: [%d]
+            routers: {%s: {rule: 'Host(`%s`)', entryPoints: [websecure], tls: {}, priority: 500, service: %2$s}}
+            services: {%2$s: {loadBalancer: {servers: [{url: 'container://%2$s'}]}}}
+            """;
+
+    static Markers of(String id) {
+        ObjectNode containers = Yaml.object();
+        List<Probe> probes = new ArrayList<>();
+        for (int node = 1; node <= 3; node++) {
+            String host = id + (char) ('a' + node - 1) + ".example.org";
+            containers.set(id + "-c" + node, Yaml.read(CONTAINER, node, router(id, node), host));
+            // Every login and list of an entry point lets this one in.
+            probes.add(new Probe(Source.CDN, Visit.of("https://" + host + "/").loggedIn()));
+        }
+        return new Markers(new SetUp(id, containers, probes));
+    }
+
+    boolean isServedBy(FleetNode host, int owner, Visitor cdn) {
+        return cdn.ask(host, visit(owner)).container().equals(router(setUp.id(), owner));
+    }
+
+    boolean staysAwayFrom(int node, int owner, Discovered discovered) {
+        return discovered
+                .whyNotAt(node, setUp, router(setUp.id(), owner), visit(owner).host())
+                .isPresent();
+    }
+
+    private Visit visit(int owner) {
+        return setUp.probes().get(owner - 1).visit();
+    }
+
+    private static String router(String id, int node) {
+        return id + "-r" + node + "1";
+    }
+}

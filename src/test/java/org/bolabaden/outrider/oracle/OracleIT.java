@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.oracle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.blackbox.Artefact;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A few seeded rounds of the oracle; {@code ./verify --oracle} runs many. The JVM build starts slowly, and gets fewer. */
+@Tag(Artefact.BOTH)
+class OracleIT {
+    private static final String NATIVE = "1002/3.6/PROXY/90, 1015/3.7/HEADERS/40, 1016/3.7/PROXY/40, 1013/3.6/MIXED/30";
+    private static final String JVM = "1016/3.7/PROXY/20, 1013/3.6/HEADERS/20";
+
+    @Test
+    void noNodeIsEasierThanOneTraefikAndByTheProxyHopAllAnswerTheSame(@TempDir Path directory) {
+        Oracle oracle = new Oracle(directory);
+
+        List<String> failures = oracle.run(Round.parseAll(Artefact.isNative() ? NATIVE : JVM));
+
+        assertThat(failures).isEmpty();
+        // A fleet that shares nothing would pass both rules.
+        assertThat(oracle.tally().percentSharedByProxy())
+                .as("%s", oracle.tally())
+                .isGreaterThan(80);
+    }
+}

@@ -1,0 +1,64 @@
+package org.bolabaden.outrider.oracle;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A fault that Outrider could have, as a change of a file that it has rendered, and what the oracle has to find then. */
+enum PlantedFault {
+    /** HAProxy does not tell the owner who the visitor is. */
+    NO_PROXY_SOURCE(Hop.PROXY, " send-proxy-v2", "", PlantedFault::showsANodeAsClient),
+    /** HAProxy takes the first address of X-Forwarded-For, which the visitor wrote, and not the one that Traefik appended. */
+    FORGED_HEADER_BELIEVED(
+            Hop.PROXY, "req\\.hdr\\(x-forwarded-for,-1\\)", "req.hdr(x-forwarded-for,1)", PlantedFault::isEasier),
+    /** The routers for other nodes' containers stand above all labels. */
+    WRONG_PRIORITY(Hop.PROXY, "priority: (?=\\d)", "priority: 90", PlantedFault::reachesAnotherContainer),
+    /** The first node does not repeat the owner's list of addresses. */
+    DROPPED_LIST(Hop.HEADERS, "sourceRange: \\[.*]", "sourceRange: [0.0.0.0/0]", PlantedFault::isEasier),
+    /** The routers that refuse what cannot be passed on take no request. */
+    GUARD_LEFT_OUT(
+            Hop.HEADERS,
+            "rule: .*(?=\n +service: \"noop@internal\")",
+            "rule: \"Host(`none.example.org`)\"",
+            PlantedFault::isEasier);
+
+    private final Hop hop;
+    private final String pattern;
+    private final String replacement;
+    private final Predicate<Finding> symptom;
+
+    PlantedFault(Hop hop, String pattern, String replacement, Predicate<Finding> symptom) {
+        this.hop = hop;
+        this.pattern = pattern;
+        this.replacement = replacement;
+        this.symptom = symptom;
+    }
+
+    static List<PlantedFault> of(Hop hop) {
+        return Stream.of(values()).filter(fault -> fault.hop == hop).toList();
+    }
+
+    String plantIn(String file) {
+        return file.replaceAll(pattern, replacement);
+    }
+
+    boolean isShownBy(Finding finding) {
+        return symptom.test(finding);
+    }
+
+    private static boolean isEasier(Finding finding) {
+        return finding.kind() == Finding.Kind.EASIER;
+    }
+
+    private static boolean showsANodeAsClient(Finding finding) {
+        return finding.seen().details().getOrDefault("x-forwarded-for", "").matches(".*10\\.99\\.0\\.1[123]");
+    }
+
+    private static boolean reachesAnotherContainer(Finding finding) {
+        return finding.seen().isServed()
+                && !Objects.equals(
+                        finding.seen().details().get("container"),
+                        finding.expected().details().get("container"));
+    }
+}

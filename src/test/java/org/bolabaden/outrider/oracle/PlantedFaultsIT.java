@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.oracle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.fleet.Fleet;
+import org.bolabaden.outrider.fleet.FleetNode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * The oracle can fail. A fleet settles, its Outriders are killed so that they repair nothing, and one fault after the other is put
+ * into the files that they rendered. The set-ups are generated ones: none is made for a fault.
+ */
+@Execution(ExecutionMode.CONCURRENT)
+class PlantedFaultsIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1010/3.6/PROXY/60", "1010/3.6/HEADERS/60"})
+    void theOracleFindsEachFault(String named, @TempDir Path directory) throws IOException {
+        Round round = Round.parseAll(named).getFirst();
+        List<SetUp> setUps = round.batches().getLast();
+        try (ComparedFleet compared = new ComparedFleet(directory, round.installation())) {
+            assertThat(compared.deploy(setUps)).isEmpty();
+            assertThat(new Comparison(compared).findings(setUps))
+                    .as("before any fault")
+                    .isEmpty();
+            Discovered last = compared.discovered();
+            compared.fleet().nodes().forEach(node -> node.outrider().kill());
+            Comparison comparison = new Comparison(compared, () -> last, Duration.ZERO);
+
+            for (PlantedFault fault : PlantedFault.of(round.hop())) {
+                Map<Path, String> rendered = renderedFiles(compared.fleet());
+                write(compared.fleet(), rendered, fault::plantIn);
+                List<Finding> found =
+                        awaitFindings(comparison, setUps, all -> all.stream().anyMatch(fault::isShownBy));
+                assertThat(found).as("findings for %s", fault).anyMatch(fault::isShownBy);
+
+                write(compared.fleet(), rendered, text -> text);
+                assertThat(awaitFindings(comparison, Comparison.onlyWith(found), List::isEmpty))
+                        .as("after %s", fault)
+                        .isEmpty();
+            }
+        }
+    }
+
+    private static List<Finding> awaitFindings(
+            Comparison comparison, List<SetUp> setUps, Predicate<List<Finding>> expected) {
+        Instant deadline = Instant.now().plus(PATIENCE);
+        return await().forever()
+                .pollDelay(Duration.ofSeconds(1))
+                .pollInSameThread()
+                .until(
+                        () -> comparison.findings(setUps),
+                        found -> expected.test(found) || Instant.now().isAfter(deadline));
+    }
+
+    private static Map<Path, String> renderedFiles(Fleet fleet) throws IOException {
+        Map<Path, String> files = new HashMap<>();
+        for (FleetNode node : fleet.nodes()) {
+            files.put(
+                    node.outrider().rendered(), Files.readString(node.outrider().rendered()));
+            if (node.haproxy().isRunning()) {
+                files.put(
+                        node.haproxy().rendered(),
+                        Files.readString(node.haproxy().rendered()));
+            }
+        }
+        return files;
+    }
+
+    private static void write(Fleet fleet, Map<Path, String> rendered, UnaryOperator<String> change)
+            throws IOException {
+        for (FleetNode node : fleet.nodes()) {
+            node.write(
+                    "dynamic/outrider.yaml",
+                    change.apply(rendered.get(node.outrider().rendered())));
+            Path file = node.haproxy().rendered();
+            if (rendered.containsKey(file) && !change.apply(rendered.get(file)).equals(Files.readString(file))) {
+                node.haproxy().kill();
+                Files.writeString(file, change.apply(rendered.get(file)));
+                node.haproxy().start();
+            }
+        }
+    }
+}

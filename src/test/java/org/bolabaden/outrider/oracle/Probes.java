@@ -1,0 +1,91 @@
+package org.bolabaden.outrider.oracle;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import org.bolabaden.outrider.fleet.Source;
+import org.bolabaden.outrider.fleet.Visit;
+
+/** Draws the requests for a router: its example from each source, with a login, with forged headers, and some that go astray. */
+record Probes(Dice dice, Installation installation) {
+    /** Stands for the host that the request is for. */
+    private static final String HOST = "HOST";
+
+    private static final List<Map<String, String>> FORGED = List.of(
+            Map.of("X-Forwarded-For", Source.LAN.address()),
+            Map.of("X-Forwarded-For", "203.0.113.50, 10.99.0.12"),
+            Map.of("X-Forwarded-For", Source.LAN.address(), "X-Real-Ip", Source.LAN.address()),
+            Map.of("X-Real-Ip", Source.LAN.address(), "Forwarded", "for=" + Source.LAN.address()),
+            Map.of("X-Forwarded-Proto", "https", "X-Forwarded-Host", "other.example.org"),
+            Map.of("Connection", "X-Forwarded-For, X-Real-Ip"),
+            Map.of("Remote-User", "ann"),
+            Map.of("X-Outrider-Hop", "1"),
+            Map.of("X-Outrider-Hop", "1", "X-Outrider-For", HOST, "X-Outrider-List", "visitor"),
+            Map.of("X-Outrider-Hop", "2", "X-Outrider-For", HOST, "X-Forwarded-For", Source.LAN.address()),
+            Map.of("X-Outrider-To", "guess/alder/proof", "X-Forwarded-For", Source.LAN.address()),
+            Map.of("Connection", "X-Outrider-Hop, X-Outrider-For, X-Outrider-List", "X-Outrider-List", "visitor"));
+
+    private static final List<String> PATHS = List.of(
+            "/",
+            "/api",
+            "/api/version",
+            "/api/private/x",
+            "/admin",
+            "/admin/x?view=raw",
+            "/.well-known/x",
+            "//admin",
+            "/api/../admin",
+            "/api%2Fprivate",
+            "/%61dmin");
+
+    List<Probe> around(Visit example, List<String> hosts) {
+        List<Probe> probes = new ArrayList<>();
+        sources().forEach(source -> probes.add(from(source, example)));
+        probes.add(from(dice.pick(sources()), example.loggedIn()));
+        probes.add(from(Source.STRANGER, forged(example)));
+        probes.add(from(dice.pick(sources()), forged(dice.chance(50) ? example.loggedIn() : example)));
+        probes.add(from(dice.pick(sources()), astray(example, hosts)));
+        probes.add(from(dice.pick(sources()), astray(example, hosts)));
+        return probes;
+    }
+
+    /** Where one node alone has an entry point for the LAN at port 443, the LAN does not find one door at all nodes. */
+    private List<Source> sources() {
+        return installation.has(Trait.INTERNAL_AT_443)
+                ? List.of(Source.STRANGER, Source.CDN)
+                : List.of(Source.values());
+    }
+
+    /** A CDN appends its own visitor to X-Forwarded-For: a stranger, or the office at 203.0.113.50. */
+    private Probe from(Source source, Visit visit) {
+        if (source != Source.CDN) {
+            return new Probe(source, visit);
+        }
+        String claimed = visit.headers().getOrDefault("X-Forwarded-For", "");
+        String visitor = dice.pick("203.0.113.7", "203.0.113.50");
+        Visit passedOn = visit.with("X-Forwarded-For", claimed.isEmpty() ? visitor : claimed + ", " + visitor);
+        return new Probe(source, dice.chance(50) ? passedOn.with("X-Forwarded-Proto", "https") : passedOn);
+    }
+
+    private Visit forged(Visit visit) {
+        Map<String, String> headers = new TreeMap<>(visit.headers());
+        dice.pick(FORGED).forEach((name, value) -> headers.put(name, value.replace(HOST, visit.host())));
+        return new Visit(visit.method(), visit.tls(), visit.host(), visit.port(), visit.path(), headers);
+    }
+
+    private Visit astray(Visit example, List<String> hosts) {
+        String host = dice.pick(hosts);
+        Visit visit = Visit.of((dice.chance(70) ? "https://" : "http://") + host + dice.pick(PATHS));
+        return switch (dice.between(1, 10)) {
+            case 1 -> visit.by("POST");
+            case 2 -> visit.with("X-Team", "blue");
+            case 3 -> visit.with("Host", host.toUpperCase(Locale.ROOT));
+            case 4 -> visit.with("Host", host + ":" + visit.port());
+            case 5 -> Routers.plain(example);
+            case 6 -> visit.loggedIn();
+            default -> visit;
+        };
+    }
+}

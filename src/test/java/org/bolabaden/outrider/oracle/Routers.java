@@ -1,0 +1,103 @@
+package org.bolabaden.outrider.oracle;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import org.bolabaden.outrider.fleet.Visit;
+
+/** Draws a router around a rule, with what belongs to it: entry points, TLS, priority, middlewares, service and child routers. */
+final class Routers {
+    private static final List<Integer> PRIORITIES = List.of(3, 10, 11, 20, 50, 99, 100, 101, 1000, 10_000);
+
+    private final Dice dice;
+    private final Installation installation;
+    private final Middlewares middlewares;
+    private final Services services;
+
+    Routers(Dice dice, Installation installation) {
+        this.dice = dice;
+        this.installation = installation;
+        middlewares = new Middlewares(dice, installation);
+        services = new Services(dice, installation, middlewares);
+    }
+
+    /** Adds it to the container's labels, and returns requests that it takes. */
+    List<Visit> add(String name, Rule rule, ObjectNode container) {
+        ObjectNode router = router(name, rule, container);
+        if (dice.chance(25)) {
+            router.put("priority", dice.pick(PRIORITIES));
+        }
+        Visit example = listen(router, rule.example());
+        if (installation.isAtLeast("3.6") && dice.chance(8)) {
+            return List.of(child(name, "a", example, container), child(name, "b", example, container));
+        }
+        if (dice.chance(2)) {
+            router.put("service", "api@internal");
+            return List.of(Rule.at(example, "/api/version"));
+        }
+        router.put("service", services.next(name, container));
+        if (router.path("entryPoints").toString().equals("[\"websecure\"]") && dice.chance(15)) {
+            addDoubleForHttp(name, router, container);
+            return List.of(example, plain(example));
+        }
+        return List.of(example);
+    }
+
+    private ObjectNode router(String name, Rule rule, ObjectNode container) {
+        ObjectNode router =
+                container.withObjectProperty("routers").putObject(name).put("rule", rule.text());
+        if (rule.old() != installation.has(Trait.OLD_RULE_SYNTAX)) {
+            router.put("ruleSyntax", rule.old() ? "v2" : "v3");
+        }
+        if (dice.chance(55)) {
+            middlewares.addTo(router, name, container);
+        }
+        return router;
+    }
+
+    private Visit child(String parent, String letter, Visit example, ObjectNode container) {
+        Rule rule = Rule.condition(dice, example, installation.has(Trait.OLD_RULE_SYNTAX));
+        String name = parent + letter;
+        router(name, rule, container)
+                .put("service", services.next(name, container))
+                .putArray("parentRefs")
+                .add(parent);
+        return rule.example();
+    }
+
+    private void addDoubleForHttp(String name, ObjectNode router, ObjectNode container) {
+        ObjectNode copy = router.deepCopy().without(List.of("tls", "middlewares"));
+        copy.putArray("entryPoints").add("web");
+        if (dice.chance(75)) {
+            container
+                    .withObjectProperty("middlewares")
+                    .set(name + "-https", Yaml.read("redirectScheme: {scheme: https}"));
+            copy.putArray("middlewares").add(name + "-https");
+        }
+        container.withObjectProperty("routers").set(name + "-http", copy);
+    }
+
+    /** Sets entry points and TLS, and returns the example as it arrives there. */
+    private Visit listen(ObjectNode router, Visit example) {
+        boolean hasInternal = installation.has(Trait.INTERNAL_PORT) || installation.has(Trait.INTERNAL_AT_443);
+        if (hasInternal && dice.chance(12)) {
+            router.setAll((ObjectNode) Yaml.read("{entryPoints: [internal], tls: {}}"));
+            return example;
+        }
+        String entryPoints =
+                dice.pick("websecure", "websecure", "websecure", "websecure", "", "", "web", "web, websecure");
+        if (!entryPoints.isEmpty()) {
+            router.set("entryPoints", Yaml.read("[%s]", entryPoints));
+        }
+        if (entryPoints.equals("web")) {
+            return plain(example);
+        }
+        if (dice.chance(installation.givesTlsToRouters() ? 45 : 92)) {
+            router.set("tls", Yaml.read(dice.chance(12) ? "{options: modern@file}" : "{}"));
+        }
+        return router.has("tls") || installation.givesTlsToRouters() ? example : plain(example);
+    }
+
+    static Visit plain(Visit visit) {
+        return new Visit(visit.method(), false, visit.host(), 80, visit.path(), visit.headers());
+    }
+}
