@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A few seeded rounds of the oracle; {@code ./verify --oracle} runs many. The JVM build starts slowly, and gets fewer. */
 @Tag(Artefact.BOTH)
 class OracleIT {
-    private static final String NATIVE = "1002/3.6/PROXY/90, 1015/3.7/HEADERS/40, 1016/3.7/PROXY/40, 1013/3.6/MIXED/30";
-    private static final String JVM = "1016/3.7/PROXY/20, 1013/3.6/HEADERS/20";
+    private static final String NATIVE = "1002/3.6/PROXY/50, 1015/3.7/HEADERS/40, 1016/3.7/PROXY/40, 1013/3.6/MIXED/30";
+    private static final String JVM = "1016/3.7/PROXY/25";
 
     @Test
     void noNodeIsEasierThanOneTraefikAndByTheProxyHopAllAnswerTheSame(@TempDir Path directory) {
