@@ -13,7 +13,7 @@ enum PlantedFault {
     FORGED_HEADER_BELIEVED(
             Hop.PROXY, "req\\.hdr\\(x-forwarded-for,-1\\)", "req.hdr(x-forwarded-for,1)", PlantedFault::isEasier),
     /** The routers for other nodes' containers stand above all labels. */
-    WRONG_PRIORITY(Hop.PROXY, "priority: (?=\\d)", "priority: 90", PlantedFault::reachesAnotherContainer),
+    WRONG_PRIORITY(Hop.PROXY, "priority: (?=\\d)", "priority: 90", PlantedFault::missesTheContainer),
     /** The first node does not repeat the owner's list of addresses. */
     DROPPED_LIST(Hop.HEADERS, "sourceRange: \\[.*]", "sourceRange: [0.0.0.0/0]", PlantedFault::isEasier),
     /** The routers that refuse what cannot be passed on take no request. */
@@ -55,10 +55,8 @@ enum PlantedFault {
         return finding.seen().details().getOrDefault("x-forwarded-for", "").matches(".*10\\.99\\.0\\.1[123]");
     }
 
-    private static boolean reachesAnotherContainer(Finding finding) {
-        return finding.seen().isServed()
-                && !Objects.equals(
-                        finding.seen().details().get("container"),
-                        finding.expected().details().get("container"));
+    /** The owner's own label is outranked too, by a router that has no other node to ask. */
+    private static boolean missesTheContainer(Finding finding) {
+        return finding.expected().isServed() && finding.seen().status() == 503;
     }
 }
