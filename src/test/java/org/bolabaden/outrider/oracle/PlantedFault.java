@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.oracle;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
