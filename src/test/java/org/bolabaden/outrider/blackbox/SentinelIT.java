@@ -149,6 +149,8 @@ class SentinelIT {
     }
 
     private void reload() {
+        // A master that is still starting ignores the signal.
+        edge.awaitMaster();
         long before = edge.worker();
         try {
             new ProcessBuilder("kill", "-USR2", Long.toString(edge.master()))
