@@ -56,7 +56,7 @@ public final class RenderingContext {
         String before = earlier.file()
                 .or(() -> earlier.kept().get().stream().findFirst())
                 .orElse("");
-        Set<Integer> ports = ports(model);
+        Set<Integer> ports = ports(model, earlier.input());
         Set<Integer> taken = earlier.force() ? new HashSet<>() : taken(before);
         ports.removeAll(taken);
         BindAddress.parse(before).stream()
@@ -69,14 +69,14 @@ public final class RenderingContext {
         return new TemplateModel.Ipv6(true, taken);
     }
 
-    /** Those that this text would bind for both families. */
-    private static Set<Integer> ports(TemplateModel model) {
+    /** Those that this text would bind for both families. A port of the other built-in file is held by HAProxy itself. */
+    private static Set<Integer> ports(TemplateModel model, String input) {
         TemplateModel.Haproxy haproxy = model.haproxy();
         Stream<String> http = Stream.of(
                         haproxy.httpBind(), haproxy.certificate().isEmpty() ? "" : haproxy.httpsBind())
-                .filter(bind -> bind.startsWith(":"))
+                .filter(bind -> bind.startsWith(":") && !input.equals("builtin:haproxy-tcp"))
                 .map(bind -> bind.substring(1));
-        IntStream tcp = haproxy.tcpBind().isEmpty()
+        IntStream tcp = haproxy.tcpBind().isEmpty() && !input.equals("builtin:haproxy-http")
                 ? model.tcp().stream()
                         .filter(service -> service.notBound().isEmpty())
                         .mapToInt(TemplateModel.Service::port)

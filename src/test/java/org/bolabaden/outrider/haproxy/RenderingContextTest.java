@@ -54,6 +54,23 @@ class RenderingContextTest {
     }
 
     @Test
+    void aPortThatOnlyTheOtherBuiltInFileBindsIsNotTakenForAnotherPrograms() throws Exception {
+        try (ServerSocket haproxy = new ServerSocket()) {
+            haproxy.bind(new InetSocketAddress("::1", 0));
+            int port = haproxy.getLocalPort();
+
+            assertThat(completed("builtin:haproxy-tcp", ":" + port, OURS, false)
+                            .ipv6()
+                            .taken())
+                    .doesNotContain(port);
+            assertThat(completed("builtin:haproxy-http", ":" + port, OURS, false)
+                            .ipv6()
+                            .taken())
+                    .contains(port);
+        }
+    }
+
+    @Test
     void whoListensForIpv6IsReadFromTheKernelsTable() {
         assertThat(RenderingContext.listeners(List.of(
                         "  sl  local_address                         remote_address                   "
@@ -68,6 +85,10 @@ class RenderingContextTest {
     }
 
     private static List<String> binds(String httpBind, String file, boolean force) {
+        return completed("", httpBind, file, force).httpBinds();
+    }
+
+    private static TemplateModel.Haproxy completed(String input, String httpBind, String file, boolean force) {
         TemplateModel.Haproxy haproxy = new TemplateModel.Haproxy(
                 false,
                 "",
@@ -91,9 +112,9 @@ class RenderingContextTest {
                 List.of(),
                 HopModel.NONE);
         return new RenderingContext(OptionalLong::empty, event -> {})
-                .complete(model, new PreviousOutput("", Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, force))
-                .haproxy()
-                .httpBinds();
+                .complete(
+                        model, new PreviousOutput(input, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, force))
+                .haproxy();
     }
 
     private static int freePort() throws Exception {
