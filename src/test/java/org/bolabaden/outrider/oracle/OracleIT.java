@@ -9,17 +9,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A few seeded rounds of the oracle; {@code ./verify --oracle} runs many. The JVM build starts slowly, and gets fewer. */
+/** A few seeded rounds of the oracle; {@code ./verify --oracle} runs many. */
 @Tag(Artefact.BOTH)
 class OracleIT {
-    private static final String NATIVE = "1002/3.6/PROXY/50, 1015/3.7/HEADERS/40, 1016/3.7/PROXY/40, 1013/3.6/MIXED/30";
-    private static final String JVM = "1016/3.7/PROXY/25";
+    private static final String ROUNDS = "1002/3.6/PROXY/50, 1015/3.7/HEADERS/40, 1016/3.7/PROXY/40, 1013/3.6/MIXED/30";
 
     @Test
     void noNodeIsEasierThanOneTraefikAndByTheProxyHopAllAnswerTheSame(@TempDir Path directory) {
         Oracle oracle = new Oracle(directory);
 
-        List<String> failures = oracle.run(Round.parseAll(Artefact.isNative() ? NATIVE : JVM));
+        List<String> failures = oracle.run(Round.parseAll(ROUNDS));
 
         assertThat(failures).isEmpty();
         // A fleet that shares nothing would pass both rules.
