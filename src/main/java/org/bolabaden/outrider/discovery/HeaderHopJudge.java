@@ -206,8 +206,8 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
     }
 
     /**
-     * A hop adds an address to X-Forwarded-For. Even a list that passes over the nodes then finds the visitor there, whom it does not find
-     * when he comes directly; but it lets in only addresses that it names.
+     * A list with {@code depth} or {@code excludedIPs} reads X-Forwarded-For, to which a hop adds an address. So the list may judge a
+     * visitor differently than on one host. Strangers pass it if it counts by depth, or if it does not exclude all nodes.
      */
     private HopNeeds ofStrategy(Middleware list) {
         KeyTree strategy = list.settings().at("ipStrategy");
