@@ -35,6 +35,10 @@ class ArchitectureTest {
     /** What each stage may import of ours; the order is the order of the picture. */
     private static final Map<String, Set<String>> MAY_IMPORT = allowed();
 
+    /** What any stage may import to tell the overview of a fault. */
+    private static final Set<String> TELL_A_CAUSE =
+            Set.of(ROOT + "overview.Cause", ROOT + "overview.CauseSource", ROOT + "overview.Condition");
+
     private static Map<String, Set<String>> allowed() {
         Map<String, Set<String>> map = new LinkedHashMap<>();
         map.put("observe", Set.of());
@@ -112,6 +116,7 @@ class ArchitectureTest {
         String stage = stage(from);
         return stage.isEmpty()
                 || stage.equals(stage(to))
+                || TELL_A_CAUSE.contains(file(to))
                 || MAY_IMPORT.getOrDefault(stage, Set.of()).contains(stage(to));
     }
 

@@ -50,6 +50,13 @@ public record Cause(
                 kind, service, Condition.TROUBLE, title, "", why, next, since, About.ofService(service), List.of());
     }
 
+    /** One by which visitors of those services get errors, whatever the checks say. The overview counts the services as down. */
+    public static Cause ofOutage(
+            String kind, String subject, String title, String why, String next, Instant since, List<String> services) {
+        About about = services.size() == 1 ? About.ofService(services.getFirst()) : About.CONFIGURATION;
+        return new Cause(kind, subject, Condition.DOWN, title, "", why, next, since, about, List.copyOf(services));
+    }
+
     /** The same as long as it lasts. */
     public String key() {
         return kind + " " + subject;

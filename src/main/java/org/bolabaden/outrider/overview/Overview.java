@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.overview;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -31,8 +32,10 @@ public record Overview(
                 .flatMap(List::stream)
                 .sorted(WORST_FIRST)
                 .toList();
-        Headline top = Headline.of(facts, words, causes, services.conditions());
-        return new Overview(top.condition(), top.text(), causes, services.conditions(), nodes.conditions());
+        Map<String, Condition> conditions = new LinkedHashMap<>(services.conditions());
+        facts.noted().forEach(cause -> cause.down().forEach(service -> conditions.replace(service, Condition.DOWN)));
+        Headline top = Headline.of(facts, words, causes, conditions);
+        return new Overview(top.condition(), top.text(), causes, conditions, nodes.conditions());
     }
 
     /** The same with each cause changed so. */

@@ -9,6 +9,7 @@ import jakarta.inject.Singleton;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,8 @@ import org.bolabaden.outrider.observe.LibraryLog;
 import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.observe.SharedCollectors;
 import org.bolabaden.outrider.otlp.OtlpExport;
+import org.bolabaden.outrider.overview.Cause;
+import org.bolabaden.outrider.overview.CauseSource;
 import org.bolabaden.outrider.peers.CheckSharingStage;
 import org.bolabaden.outrider.peers.PeerStage;
 import org.bolabaden.outrider.plan.HealthEventReporter;
@@ -243,6 +246,7 @@ class SidecarWiring {
                 traefikMetrics,
                 past,
                 otlp,
+                this::causes,
                 this::series,
                 this::heartbeats);
         peers.connect(
@@ -370,6 +374,13 @@ class SidecarWiring {
 
     private List<MetricsWriter.Source> series() {
         return series;
+    }
+
+    /** What the stages that are a {@link CauseSource} find wrong. */
+    private List<Cause> causes(Instant now) {
+        return all.stream()
+                .flatMap(stage -> stage instanceof CauseSource source ? source.causes(now).stream() : Stream.empty())
+                .toList();
     }
 
     /** The threads of the stages, each with its signs of life. */

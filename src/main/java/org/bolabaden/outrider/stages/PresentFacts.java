@@ -64,9 +64,11 @@ final class PresentFacts {
                         .toList(),
                 planned.drains().all(),
                 stages.health().isolation(),
-                Stream.concat(
+                Stream.of(
                                 stages.primaries().dataLosses().stream().map(PresentFacts::cause),
-                                ConfigurationCauses.of(stages, now).stream())
+                                ConfigurationCauses.of(stages, now).stream(),
+                                stages.noted().causes(now).stream())
+                        .flatMap(causes -> causes)
                         .toList()));
     }
 

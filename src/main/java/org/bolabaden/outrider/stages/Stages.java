@@ -27,6 +27,7 @@ import org.bolabaden.outrider.observe.EventLog;
 import org.bolabaden.outrider.observe.Heartbeat;
 import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.otlp.OtlpExport;
+import org.bolabaden.outrider.overview.CauseSource;
 import org.bolabaden.outrider.overview.Facts;
 import org.bolabaden.outrider.overview.Overview;
 import org.bolabaden.outrider.peers.CheckSharingStage;
@@ -53,6 +54,7 @@ import org.jboss.logging.Logger;
  * The stages that others ask something of, in the order of the picture.
  *
  * @param version of this program
+ * @param noted the causes that stages know of by themselves
  * @param series those that are too many to be kept: written anew at each scrape
  * @param heartbeats of our own threads
  */
@@ -80,6 +82,7 @@ public record Stages(
         TraefikMetrics traefikMetrics,
         HistoryStage history,
         Optional<OtlpExport> otlp,
+        CauseSource noted,
         Supplier<List<MetricsWriter.Source>> series,
         Supplier<Stream<Heartbeat>> heartbeats) {
     private static final Logger LOG = Logger.getLogger(Stages.class);

@@ -25,6 +25,10 @@ class OverviewTest {
     }
 
     private static Overview of(Contact second, Facts.OfService... services) {
+        return of(second, List.of(), services);
+    }
+
+    private static Overview of(Contact second, List<Cause> noted, Facts.OfService... services) {
         return Overview.of(new Facts(
                 NOW,
                 List.of(
@@ -33,7 +37,18 @@ class OverviewTest {
                 List.of(services),
                 List.of(),
                 Optional.empty(),
-                List.of()));
+                noted));
+    }
+
+    @Test
+    void aSiteThatAStageKnowsToFailIsDownThoughItsChecksPass() {
+        Cause outage = Cause.ofOutage("door", "www", "www answers 404", "why", "next", NOW, List.of("www"));
+
+        Overview overview = of(Contact.ANSWERS, List.of(outage), site("www", on("a", Status.UP)));
+
+        assertThat(overview.headline()).isEqualTo("1 site is down");
+        assertThat(overview.services()).containsEntry("www", Condition.DOWN);
+        assertThat(overview.causes()).containsExactly(outage);
     }
 
     @Test
