@@ -59,9 +59,11 @@ class ArchitectureTest {
         map.put("drain", imports("files registry observe"));
         map.put("discovery", imports("files http names traefik registry observe"));
         map.put("docker", imports("files http traefik process registry observe"));
+        map.put("certificates", imports("files secret tls registry observe"));
         map.put(
                 "peers",
-                imports("docker discovery http files redis secret tls names drain probe health registry observe"));
+                imports(
+                        "certificates docker discovery http files redis secret tls names drain probe health registry observe"));
         map.put("dns", imports("http secret registry observe"));
         map.put("plan", imports("drain sentinel health registry observe"));
         map.put("render", imports("files secret plan process registry observe"));

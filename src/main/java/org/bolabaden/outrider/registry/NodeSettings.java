@@ -28,6 +28,7 @@ import java.util.Set;
  * @param registryMay what the registry may do here besides naming services; empty: nobody said
  * @param discovery how what the Traefik beside us serves becomes the others' too; empty: not at all
  * @param statusPage what everybody may see; empty: nothing
+ * @param certificates where the certificates of the fleet come from; empty: this node takes no part in that
  */
 public record NodeSettings(
         NodeName node,
@@ -46,7 +47,8 @@ public record NodeSettings(
         Path stateDir,
         Optional<RegistryRights> registryMay,
         Optional<DiscoverySettings> discovery,
-        Optional<StatusPageSettings> statusPage) {
+        Optional<StatusPageSettings> statusPage,
+        Optional<CertificateSettings> certificates) {
     public NodeSettings {
         receivers = List.copyOf(receivers);
         templates = List.copyOf(templates);

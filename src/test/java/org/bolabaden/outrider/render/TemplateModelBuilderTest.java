@@ -49,6 +49,7 @@ class TemplateModelBuilderTest {
                 Path.of("state"),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 

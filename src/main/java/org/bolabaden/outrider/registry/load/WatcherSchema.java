@@ -2,6 +2,7 @@ package org.bolabaden.outrider.registry.load;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.bolabaden.outrider.registry.CertificateSettings;
 import org.bolabaden.outrider.registry.DiscoverySettings;
 import org.bolabaden.outrider.registry.DnsSettings;
 import org.bolabaden.outrider.registry.MachineName;
@@ -57,6 +58,10 @@ final class WatcherSchema {
             "discovery",
             DiscoverySchema.OF_NODE,
             "Serve on every node what the labels of containers give to the Traefik of one. `{}` is enough.");
+    private static final Key<CertificateSettings> CERTIFICATES = Key.optional(
+            "certificates",
+            CertificatesSchema.FORM,
+            "Share certificates among the nodes and give them to the proxies. `{}` takes what the other nodes have.");
     private static final Key<StatusPageSettings> STATUS_PAGE = Key.optional(
             "status_page", StatusPageSchema.FORM, "A status page and badges for everybody. Default: none.");
     private static final Key<RegistryRights> REGISTRY_MAY = Key.optional(
@@ -82,6 +87,7 @@ final class WatcherSchema {
                     NOTIFY,
                     DNS,
                     DISCOVERY,
+                    CERTIFICATES,
                     REGISTRY_MAY,
                     STATE_DIR),
             fields -> new NodeSettings(
@@ -101,7 +107,8 @@ final class WatcherSchema {
                     fields.value(STATE_DIR),
                     fields.get(REGISTRY_MAY),
                     fields.get(DISCOVERY),
-                    fields.get(STATUS_PAGE)));
+                    fields.get(STATUS_PAGE),
+                    fields.get(CERTIFICATES)));
 
     private WatcherSchema() {}
 }

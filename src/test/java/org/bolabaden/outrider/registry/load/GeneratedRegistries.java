@@ -79,6 +79,7 @@ public final class GeneratedRegistries {
                     settings.stateDir(),
                     Optional.empty(),
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty());
             return Optional.of(files.registry(here));
         } catch (ConfigurationException refused) {

@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.certificates;
+
+import org.bolabaden.outrider.observe.Worded;
+import org.bolabaden.outrider.registry.NodeName;
+
+/** The node at which a certificate entered the fleet, and how. */
+public record CertificateOrigin(NodeName node, Way way) {
+    /** How a certificate enters the fleet. */
+    public enum Way implements Worded {
+        /** The node ordered it from the authority. */
+        ORDERED,
+        /** The node found it in {@code certificates.import_dir}. */
+        IMPORTED
+    }
+
+    public static CertificateOrigin orderedBy(NodeName node) {
+        return new CertificateOrigin(node, Way.ORDERED);
+    }
+
+    public static CertificateOrigin importedBy(NodeName node) {
+        return new CertificateOrigin(node, Way.IMPORTED);
+    }
+
+    @Override
+    public String toString() {
+        return way.word() + " by " + node;
+    }
+}
