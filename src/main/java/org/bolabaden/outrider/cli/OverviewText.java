@@ -32,7 +32,8 @@ final class OverviewText {
         });
         int rest = Math.max(0, causes.size() - most) + overview.more();
         if (rest > 0) {
-            terminal.say(terminal.faint(rest + " more: 'outrider incidents' lists them"));
+            String command = causes.size() > most && overview.more() == 0 ? "status --all" : "incidents";
+            terminal.say(terminal.faint(rest + " more: 'outrider " + command + "' lists them"));
         }
     }
 

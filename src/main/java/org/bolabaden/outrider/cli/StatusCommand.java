@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.bolabaden.outrider.api.OverviewJson;
 import org.bolabaden.outrider.api.ServiceJson;
@@ -16,14 +17,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code outrider status}: what the sidecar on this node sees and does. */
-@Command(name = "status", description = "Shows what is up and who serves what, as this node sees it.")
+@Command(name = "status", description = "Shows whether all is well, and what is wrong, as this node sees it.")
 final class StatusCommand extends JsonCommand {
     private static final long REFRESH_MS = 1_000;
 
     @Parameters(arity = "0..1", paramLabel = "SERVICE", description = "Only this one, with its uptime and incidents")
     private @Nullable String service;
 
-    @Option(names = "--failed", description = "Only the services that have trouble")
+    @Option(names = "--all", description = "List every service with its backends")
+    private boolean all;
+
+    @Option(names = "--failed", description = "List the services that have trouble, with their backends")
     private boolean failed;
 
     @Option(
@@ -93,14 +97,14 @@ final class StatusCommand extends JsonCommand {
         Optional<OverviewJson> hitBy = status.overview()
                 .map(all -> all.takingDown(one.name()))
                 .filter(own -> !own.causes().isEmpty());
-        return tell(one, !one.serving().isEmpty() && hitBy.isEmpty(), terminal -> {
+        return tell(one, !one.serving().isEmpty() && hitBy.isEmpty(), wrapping(terminal -> {
             StatusTable.printIsolation(terminal, status.isolation());
             hitBy.ifPresent(own -> OverviewText.printCauses(terminal, own, Integer.MAX_VALUE));
             new StatusTable(status, List.of(one)).printServices(terminal);
             terminal.say("");
             uptime.stream().limit(1).map(OverviewText::uptime).forEach(terminal::say);
             OverviewText.printIncidents(terminal, incidents);
-        });
+        }));
     }
 
     private int show(SidecarClient client) throws IOException {
@@ -111,9 +115,35 @@ final class StatusCommand extends JsonCommand {
         StatusJson.Status status = Json.read(told, StatusJson.Status.class);
         List<ServiceJson.Service> services =
                 json() ? List.of() : client.list("/api/v1/services", ServiceJson.Service.class);
+        // An earlier release names no causes, so only its table shows what is wrong.
+        boolean table = all || failed || watch || status.overview().isEmpty();
         return tell(
                 told,
                 status.status().equals("ok"),
-                new StatusTable(status, services.stream().filter(shown(client)).toList())::print);
+                table
+                        ? wrapping(new StatusTable(
+                                status, services.stream().filter(shown(client)).toList())::print)
+                        : fitting(new ShortStatus(status, services)));
+    }
+
+    /** On a terminal, breaks long lines between words. */
+    private static Consumer<Terminal> wrapping(Consumer<Terminal> printing) {
+        return terminal -> {
+            if (terminal.people()) {
+                terminal.wrapped(printing, FullScreen.size().columns()).forEach(terminal::say);
+            } else {
+                printing.accept(terminal);
+            }
+        };
+    }
+
+    private static Consumer<Terminal> fitting(ShortStatus status) {
+        return terminal -> {
+            if (terminal.people()) {
+                status.lines(terminal, FullScreen.size()).forEach(terminal::say);
+            } else {
+                status.print(terminal);
+            }
+        };
     }
 }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.observe.Traffic;
 
 /** The status as a table for people: a line a backend, under its service. */
 final class StatusTable {
-    private static final int MOST_CAUSES = 10;
+    static final int MOST_CAUSES = 10;
     private static final String HEADING = "SERVICE, BACKEND";
 
     private final StatusJson.Status status;
@@ -49,7 +49,7 @@ final class StatusTable {
     }
 
     void print(Terminal terminal) {
-        printHead(terminal, MOST_CAUSES);
+        printHead(terminal, Integer.MAX_VALUE);
         if (!services.isEmpty()) {
             terminal.say("");
             printServices(terminal);

@@ -188,7 +188,10 @@ class CommandLineIT {
         sidecar.start();
         sidecar.awaitStatus("127.0.0.1:" + alive.port(), "up");
         sidecar.awaitStatus("127.0.0.1:" + closedPort, "down");
-        Artefact.Ended table = run("status");
+        Artefact.Ended brief = run("status");
+        assertThat(brief.exit()).isEqualTo(1);
+        assertThat(brief.out()).contains("gone is down", "refused").doesNotContain("HEALTH");
+        Artefact.Ended table = run("status", "--all");
         assertThat(table.exit()).isEqualTo(1);
         assertThat(table.out())
                 .contains("site.example.org", "gone", "gone:6379 is down: no healthy backend", "refused");

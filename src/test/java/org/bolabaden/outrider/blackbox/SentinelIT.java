@@ -201,7 +201,7 @@ class SentinelIT {
         assertThat(offers()).last().isEqualTo(offered);
         assertThat(sidecar.get("/metrics", "text/plain").body())
                 .containsPattern("outrider_sentinel_primary\\{[^}]*" + next.endpoint() + "[^}]*\\} 1");
-        assertThat(Artefact.runIn(directory, "status").out()).contains(next.endpoint(), "primary");
+        assertThat(Artefact.runIn(directory, "status", "--all").out()).contains(next.endpoint(), "primary");
         assertThat(Artefact.runIn(directory, "explain", "redis-main").out()).contains(next.endpoint(), "primary");
     }
 

@@ -223,7 +223,7 @@ class SituationsIT {
                 .until(() -> api("services/www.example.org").has("traffic"));
         new Client(haproxy.port("edge")).ask(7);
         await().atMost(Sidecar.PATIENCE)
-                .until(() -> outrider("status").out().contains("7 requests and 0 errors in the last minute"));
+                .until(() -> outrider("status", "--all").out().contains("7 requests and 0 errors in the last minute"));
 
         haproxy.kill();
 
@@ -332,7 +332,7 @@ class SituationsIT {
 
         reader.findsOnTop("down", "node1 is cut off").reads("#matrix tbody", "? unknown");
         assertThat(reader.page().locator("#matrix").innerText()).doesNotContain("serves");
-        assertThat(outrider("status").out()).containsPattern("10.99.0.11:8080 +unknown");
+        assertThat(outrider("status", "--all").out()).containsPattern("10.99.0.11:8080 +unknown");
     }
 
     @Test

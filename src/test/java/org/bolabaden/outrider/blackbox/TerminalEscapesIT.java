@@ -157,6 +157,7 @@ class TerminalEscapesIT {
                         "probe told.example.org",
                         "probe told.example.org --json",
                         "status",
+                        "status --all",
                         "peers",
                         "events"));
     }

@@ -96,6 +96,12 @@ class TerminalIT {
             return shown.substring(Math.max(0, shown.lastIndexOf("\u001b[H")));
         }
 
+        /** Waits for the command's end, and returns what it printed. */
+        List<String> allLines() throws InterruptedException {
+            assertThat(reader.join(Sidecar.PATIENCE)).isTrue();
+            return shown.toString().lines().toList();
+        }
+
         void interrupt() throws Exception {
             process.getOutputStream().write(3);
             process.getOutputStream().flush();
@@ -107,6 +113,22 @@ class TerminalIT {
         public void close() {
             process.descendants().forEach(ProcessHandle::destroy);
             process.destroy();
+        }
+    }
+
+    @Test
+    void statusFitsTheWindowAndEvenItsLongFormFitsTheWidth() throws Exception {
+        run();
+        await().atMost(Sidecar.PATIENCE)
+                .until(() -> Artefact.runIn(directory, "status").out().contains("zz-gone.example.org is down"));
+        try (OnTerminal brief = new OnTerminal("NO_COLOR=1", "status");
+                OnTerminal all = new OnTerminal("NO_COLOR=1", "status", "--all")) {
+            assertThat(brief.allLines())
+                    .startsWith("✕ 1 site is down")
+                    .hasSizeLessThan(14)
+                    .anyMatch(line -> line.contains("services are well"))
+                    .allMatch(line -> line.length() <= 70);
+            assertThat(all.allLines()).contains("more-29.example.org").allMatch(line -> line.length() <= 70);
         }
     }
 

@@ -107,7 +107,8 @@ class UpFromTheManual {
 
         assertThat(nodes.reader().type(host, "cd helm-free-deploy; sudo docker compose ps"))
                 .contains("traefik");
-        assertThat(nodes.reader().type(host, "cd /; sudo outrider status")).contains("www.example.org");
+        assertThat(nodes.reader().type(host, "cd /; sudo outrider status --all"))
+                .contains("www.example.org");
         // Whatever listens here by now, its own and the service's container, is no reason to refuse.
         assertThat(nodes.reader().type(host, "sudo helm-free-deploy/bootstrap.sh"))
                 .contains("there is nothing to do");

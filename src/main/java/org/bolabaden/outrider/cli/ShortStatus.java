@@ -1,0 +1,74 @@
+package org.bolabaden.outrider.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.api.OverviewJson;
+import org.bolabaden.outrider.api.ServiceJson.Backend;
+import org.bolabaden.outrider.api.ServiceJson.Service;
+import org.bolabaden.outrider.api.StatusJson;
+import org.bolabaden.outrider.overview.Cause;
+
+/** What {@code outrider status} prints without options: the verdict, what is wrong, and one line for all services that are well. */
+record ShortStatus(StatusJson.Status status, List<Service> services) {
+    private static final String ALL = "'outrider status --all'";
+
+    /** For a pipe or a file, where each line stays whole so that it can be searched. */
+    void print(Terminal terminal) {
+        new StatusTable(status, services).printHead(terminal, StatusTable.MOST_CAUSES);
+        printWell(terminal);
+    }
+
+    /** For a window: as many causes as it has room for, the worst first. One line stays free for the prompt. */
+    List<String> lines(Terminal terminal, FullScreen.Size size) {
+        StatusTable table = new StatusTable(status, services);
+        List<String> well = terminal.wrapped(this::printWell, size.columns());
+        int room = size.lines() - 1 - well.size();
+        List<String> head = List.of();
+        for (int causes = StatusTable.MOST_CAUSES; causes > 0 && (head.isEmpty() || head.size() > room); causes--) {
+            head = terminal.wrapped(head(table, causes), size.columns());
+        }
+        List<String> lines = new ArrayList<>(head);
+        if (head.size() > room) {
+            lines.subList(Math.clamp(room - 1L, 1, head.size()), head.size()).clear();
+            // The cut may fall within a colour, which the end of this line's own colour ends too.
+            lines.add(terminal.faint("…"));
+        }
+        lines.addAll(well);
+        return lines;
+    }
+
+    private static Consumer<Terminal> head(StatusTable table, int causes) {
+        return into -> table.printHead(into, causes);
+    }
+
+    private void printWell(Terminal terminal) {
+        Set<String> blamed = blamed();
+        long well = services.stream()
+                .filter(service -> !StatusTable.hasTrouble(service) && !blamed.contains(service.name()))
+                .filter(service -> status.isolation().isEmpty()
+                        || service.backends().stream().allMatch(Backend::local))
+                .count();
+        if (well > 0) {
+            terminal.say(terminal.good("✓ " + well + (well == 1 ? " service is" : " services are") + " well") + "; "
+                    + ALL + " lists every backend");
+        } else if (!services.isEmpty()) {
+            terminal.say(terminal.faint(ALL + " lists every backend"));
+        }
+    }
+
+    /** The services that a cause names, though their checks may pass. */
+    private Set<String> blamed() {
+        return status.overview().map(OverviewJson::causes).orElse(List.of()).stream()
+                .filter(cause -> cause.condition().isBad())
+                .flatMap(ShortStatus::named)
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> named(Cause cause) {
+        return Stream.concat(cause.down().stream(), cause.about().service().stream());
+    }
+}
