@@ -93,6 +93,32 @@ tests:
           {labels: 'ALERTS{alertname="OutriderBackendFlapping",alertstate="firing",severity="warning",job="outrider",service="web",backend="b1:80",node="b1"}', value: 1},
         ]}
       - {expr: 'ALERTS{alertname="OutriderBackendFlapping",alertstate="firing"}', eval_time: 20m}
+  - name: 'OutriderBackendEjected: a backend that stays out; one that is back within a minute; one whose service is muted'
+    interval: 30s
+    input_series:
+      - {series: 'outrider_backend_ejected{job="outrider",instance="n1",service="web",backend="b1:80"}', values: '_ 1x7 stale'}
+      - {series: 'outrider_backend_ejected{job="outrider",instance="n1",service="web",backend="b2:80"}', values: '_x4 1x2 stale'}
+      - {series: 'outrider_backend_ejected{job="outrider",instance="n1",service="api",backend="b3:80"}', values: '1x20'}
+      - {series: 'outrider_service_muted{job="outrider",instance="n1",service="api"}', values: '1x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="OutriderBackendEjected",alertstate="firing"}', eval_time: 1m}
+      - {expr: 'ALERTS{alertname="OutriderBackendEjected",alertstate="firing"}', eval_time: 3m, exp_samples: [
+          {labels: 'ALERTS{alertname="OutriderBackendEjected",alertstate="firing",severity="warning",job="outrider",service="web",backend="b1:80"}', value: 1},
+        ]}
+      - {expr: 'ALERTS{alertname="OutriderBackendEjected",alertstate="firing"}', eval_time: 6m}
+  - name: 'OutriderSiteFailing: a site that goes on failing; one that fails for a minute; one that is muted'
+    interval: 30s
+    input_series:
+      - {series: 'outrider_service_failing{job="outrider",instance="n1",service="web"}', values: '_ 1x7 stale'}
+      - {series: 'outrider_service_failing{job="outrider",instance="n1",service="shop"}', values: '_x4 1x2 stale'}
+      - {series: 'outrider_service_failing{job="outrider",instance="n1",service="api"}', values: '1x20'}
+      - {series: 'outrider_service_muted{job="outrider",instance="n1",service="api"}', values: '1x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="OutriderSiteFailing",alertstate="firing"}', eval_time: 1m}
+      - {expr: 'ALERTS{alertname="OutriderSiteFailing",alertstate="firing"}', eval_time: 3m, exp_samples: [
+          {labels: 'ALERTS{alertname="OutriderSiteFailing",alertstate="firing",severity="critical",job="outrider",service="web"}', value: 1},
+        ]}
+      - {expr: 'ALERTS{alertname="OutriderSiteFailing",alertstate="firing"}', eval_time: 6m}
   - name: 'OutriderServicePanic: a service whose verdicts are not believed; another one'
     interval: 30s
     input_series:

@@ -78,6 +78,31 @@ groups:
             held it serves only when nobody else can.
           runbook: docs/monitoring.md#outriderbackendflapping
 
+      - alert: OutriderBackendEjected
+        expr: |
+          count by (job, service, backend) (outrider_backend_ejected == 1)
+            unless on (job, service) (max by (job, service) (outrider_service_muted) == 1)
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.backend }} of {{ $labels.service }} fails the requests of visitors.'
+          description: >-
+            {{ $labels.backend }} of {{ $labels.service }} passes its check, but fails requests that a twin serves.
+            {{ $value }} node(s) have taken it out.
+          runbook: docs/monitoring.md#outriderbackendejected
+
+      - alert: OutriderSiteFailing
+        expr: |
+          count by (job, service) (outrider_service_failing == 1)
+            unless on (job, service) (max by (job, service) (outrider_service_muted) == 1)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Visitors of {{ $labels.service }} get errors on {{ $value }} node(s).'
+          description: >-
+            The checks of {{ $labels.service }} pass, but the requests of visitors fail, and no backend does better.
+          runbook: docs/monitoring.md#outridersitefailing
+
       - alert: OutriderServicePanic
         expr: count by (job, service) (outrider_service_panic == 1)
         for: 1m

@@ -71,13 +71,14 @@ class ArchitectureTest {
         map.put("traefik", imports("files http tls render registry observe"));
         map.put("importing", imports("docker traefik haproxy secret registry observe"));
         map.put("overview", imports("drain health registry observe"));
+        map.put("outliers", imports("overview traefik plan health probe registry observe"));
         map.put("history", imports("overview files health registry observe"));
         map.put("statuspage", imports("history overview registry observe"));
         map.put("otlp", imports("secret health probe registry observe"));
         map.put(
                 "stages",
                 imports(
-                        "history overview traefik otlp docker discovery distribution haproxy render plan dns peers drain sentinel health probe registry"
+                        "outliers history overview traefik otlp docker discovery distribution haproxy render plan dns peers drain sentinel health probe registry"
                                 + " observe"));
         map.put(
                 "api",
@@ -87,7 +88,7 @@ class ArchitectureTest {
         map.put(
                 "sidecar",
                 imports(
-                        "api stages statuspage history otlp docker files systemd notify discovery distribution traefik haproxy render plan dns"
+                        "outliers api stages statuspage history otlp docker files systemd notify discovery distribution traefik haproxy render plan dns"
                                 + " peers drain sentinel health probe process registry observe"));
         map.put(
                 "cli",

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.MetricsWriter;
+import org.bolabaden.outrider.observe.ResponseCounts;
 import org.bolabaden.outrider.observe.Traffic;
 import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.plan.Plan;
@@ -94,6 +95,11 @@ public final class HaproxyStage implements Stage {
                 .ifPresent(read -> services.forEach(
                         service -> read.of(service).ifPresent(totals -> all.put(service.value(), totals.traffic()))));
         return all;
+    }
+
+    /** What became of each backend's HTTP requests, at the last reading; empty: HAProxy did not answer. */
+    public Optional<Map<BackendId, ResponseCounts>> responses() {
+        return traffic.responses();
     }
 
     /** Who gets new sessions from it. */

@@ -2,11 +2,14 @@ package org.bolabaden.outrider.haproxy;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.observe.ResponseCounts;
 import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Stage;
@@ -30,7 +33,7 @@ public final class PassiveChecks implements Stage {
     private final BiConsumer<BackendId, PassiveCheckSignal> suspected;
     private final PassiveCheckLimit suspicions = new PassiveCheckLimit();
     private final Worker worker;
-    private Map<String, ServerCounters> before = Map.of();
+    private volatile Map<String, ServerCounters> before = Map.of();
 
     /**
      * A watch; {@link #start()} begins the work.
@@ -85,6 +88,20 @@ public final class PassiveChecks implements Stage {
             }
         });
         suspicions.forget(now);
+    }
+
+    /** The last reading of the servers that have had HTTP requests; empty: there is no reading. For any thread. */
+    Optional<Map<BackendId, ResponseCounts>> responses() {
+        Map<String, ServerCounters> read = before;
+        Map<String, BackendId> bound = applier.bound();
+        Map<BackendId, ResponseCounts> responses = new HashMap<>();
+        read.forEach((server, counters) -> {
+            BackendId backend = counters.responses().equals(ResponseCounts.NONE) ? null : bound.get(server);
+            if (backend != null) {
+                responses.put(backend, counters.responses());
+            }
+        });
+        return read.isEmpty() || bound.isEmpty() ? Optional.empty() : Optional.of(responses);
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.haproxy;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.bolabaden.outrider.observe.ResponseCounts;
 import org.bolabaden.outrider.registry.HopNames;
 
 /**
@@ -15,6 +16,7 @@ import org.bolabaden.outrider.registry.HopNames;
  * @param responseErrors responses that broke off or did not come within HAProxy's own timeout. For the PROXY hop answers of 5xx count
  *     too: the owner's Traefik answers 502 where a plain backend would refuse the connection
  * @param inRotation false if the server is drained, in maintenance or without weight
+ * @param responses what became of its HTTP requests; none in mode tcp
  */
 record ServerCounters(
         long sessions,
@@ -23,7 +25,8 @@ record ServerCounters(
         long bytesOut,
         long connectErrors,
         long responseErrors,
-        boolean inRotation) {
+        boolean inRotation,
+        ResponseCounts responses) {
     /** Servers (4) of all proxies. */
     static final String QUESTION = "show stat -1 4 -1";
 
@@ -51,6 +54,16 @@ record ServerCounters(
                 row.number("eresp") + (HopNames.isOne(row.text("pxname")) ? row.number("hrsp_5xx") : 0),
                 !status.startsWith("DRAIN")
                         && !status.startsWith("MAINT")
-                        && !row.text("weight").equals("0"));
+                        && !row.text("weight").equals("0"),
+                row.number("stot") > 0 && row.text("mode").equals("http") ? responses(row) : ResponseCounts.NONE);
+    }
+
+    /** A server's status codes are counted when the headers arrive. Each attempt to connect is a session. */
+    private static ResponseCounts responses(TableRow row) {
+        long answered =
+                row.number("hrsp_1xx") + row.number("hrsp_2xx") + row.number("hrsp_3xx") + row.number("hrsp_4xx");
+        long failed = row.number("hrsp_5xx") + row.number("eresp") + row.number("econ");
+        return new ResponseCounts(
+                answered, failed, 0, row.number("stot") - answered - failed - row.number("hrsp_other"));
     }
 }

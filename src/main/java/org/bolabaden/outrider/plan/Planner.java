@@ -44,6 +44,7 @@ public final class Planner {
      * @param primaries who may have the sessions of each service that has one primary
      * @param drained what is drained, after those drains ended whose time is over
      * @param overdue tells what is overdue; when to look again; empty: when something changes
+     * @param outliers what visitors' results ask for
      */
     public record Known(
             LongSupplier nextPlan,
@@ -51,7 +52,8 @@ public final class Planner {
             HealthTracker board,
             Supplier<Map<ServiceName, Primary>> primaries,
             Function<Instant, Drains> drained,
-            Function<Instant, Optional<Instant>> overdue) {}
+            Function<Instant, Optional<Instant>> overdue,
+            Supplier<Outliers> outliers) {}
 
     /**
      * A plan, and when another could be due although nothing happens.
@@ -76,7 +78,8 @@ public final class Planner {
         long sequence = known.nextPlan().getAsLong();
         Configuration running = known.running().get();
         Map<BackendId, BackendSnapshot> held = new HashMap<>();
-        known.board().snapshot().forEach((id, health) -> held.put(id, BackendSnapshot.of(health)));
+        Outliers outliers = known.outliers().get();
+        known.board().snapshot().forEach((id, health) -> held.put(id, outliers.judged(id, BackendSnapshot.of(health))));
         Instant now = clock.instant();
         PlanResult decision = plan(
                 sequence,
@@ -97,7 +100,9 @@ public final class Planner {
                 .flatMap(service -> service.backends().stream())
                 .map(backend -> held.get(backend.id()))
                 .anyMatch(one -> one == null || one.verdict().status() == Verdict.Status.UNVERIFIED);
-        return new Made(new PlanUpdate(decision.plan(), running, undecided, byTime, lookedAt, causedAt), again);
+        return new Made(
+                new PlanUpdate(outliers.applied(decision.plan()), running, undecided, byTime, lookedAt, causedAt),
+                again);
     }
 
     /** Whether proxies may be told something else after its first checks: a name that one node alone has leads there anyway. */

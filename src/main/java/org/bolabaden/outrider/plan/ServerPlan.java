@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.plan;
 
 import java.net.InetAddress;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.observe.LabelSet;
@@ -52,12 +53,14 @@ public record ServerPlan(
         UNPROVEN,
         /** Its own node, too, shall send visitors on to others: it is drained, or certainly sick. */
         PASSED_OVER,
-        /** Its checks pass, but it comes and goes: for when all others fail. */
+        /** Its checks pass, but it comes and goes, or fails visitors' requests: for when all others fail. */
         HELD,
         /** Its node has no container of it now: not even as the last one left may it be asked. */
         ABSENT,
         /** Its name leads to what the registry may not use on this node: no proxy may have it, not even as the last one left. */
-        FORBIDDEN
+        FORBIDDEN,
+        /** Requests of its service fail, so Traefik shall count them for each server. */
+        COUNTED_APART
     }
 
     /** HAProxy's administrative states. */
@@ -86,6 +89,18 @@ public record ServerPlan(
     /** The same with a share of its weight. */
     ServerPlan sharing(Percent share, String why) {
         return new ServerPlan(backend, admin, share.of(weight), role, address, reason + "; " + why, caveats);
+    }
+
+    /** The same with another weight. */
+    ServerPlan weighing(Weight other) {
+        return new ServerPlan(backend, admin, other, role, address, reason, caveats);
+    }
+
+    /** The same with one more caveat. */
+    ServerPlan with(Caveat caveat) {
+        Set<Caveat> more = new HashSet<>(caveats);
+        more.add(caveat);
+        return new ServerPlan(backend, admin, weight, role, address, reason, more);
     }
 
     /** The same, and this about it too. */

@@ -32,6 +32,11 @@ public record ServicePlan(
         return new ServicePlan(service, others, panic, muted, exclusive);
     }
 
+    /** Returns true if Traefik shall count the requests of each server apart. */
+    public boolean countedApart() {
+        return servers.stream().anyMatch(server -> server.caveats().contains(ServerPlan.Caveat.COUNTED_APART));
+    }
+
     /** Why the backend's events are muted; empty: they are not. */
     public Optional<String> muted(BackendId backend) {
         return Optional.ofNullable(muted.get(backend));

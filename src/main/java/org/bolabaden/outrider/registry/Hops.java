@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.registry;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The request headers by which a node tells the next one how a request has come.
@@ -40,6 +42,17 @@ public final class Hops {
     public static final String OF_NODE = "node";
 
     private Hops() {}
+
+    /** The headers with which Outrider asks one node alone for a route with those terms. */
+    public static Map<String, String> ofLastHop(String host, AddressTerms terms) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        headers.put(HEADER, LAST);
+        headers.put(FOR, host);
+        if (terms.matter()) {
+            headers.put(LIST, terms.forwarded() ? OF_NODE : terms.ticket());
+        }
+        return headers;
+    }
 
     /** The value of {@link #LIST} after these address ranges were applied. */
     public static String list(List<String> allowed) {

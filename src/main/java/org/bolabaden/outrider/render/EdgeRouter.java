@@ -48,8 +48,18 @@ public record EdgeRouter(
         places = List.copyOf(places);
     }
 
-    /** Another node's Traefik, or this node's HAProxy, and its share. */
-    public record Place(String url, int weight) {}
+    /** Another node's Traefik, or this node's HAProxy, and its share. It has a name while Traefik shall count it apart. */
+    public record Place(String url, int weight, String name) {}
+
+    /** Whether each place has a service of its own in Traefik. */
+    public boolean apart() {
+        return places.size() > 1 && !places.getFirst().name().isEmpty();
+    }
+
+    /** The places, divided into Traefik's load balancers. */
+    public List<List<Place>> balancers() {
+        return apart() ? places.stream().map(List::of).toList() : List.of(places);
+    }
 
     /** The same way for other requests. */
     EdgeRouter as(String otherName, String otherRule, List<String> hosts, String asked) {

@@ -77,6 +77,7 @@ final class EdgeRouters {
                 && !leg.terms().matter()
                 && leg.guard().isEmpty()
                 && !route.sticky()
+                && !plan.countedApart()
                 && !(plan.service().hasLocal() && isPassedOver(plan))
                 && (leg.way() != RouteLeg.Way.HEADERS || hasProvenCertificates(others(plan, leg)));
     }
@@ -109,7 +110,7 @@ final class EdgeRouters {
         List<ServerPlan> others = others(plan, leg);
         Optional<Forwarding.Listener> listener = forwarding.listener().filter(any -> leg.way() != RouteLeg.Way.HEADERS);
         List<EdgeRouter.Place> places = listener.map(
-                        own -> List.of(new EdgeRouter.Place(written(own.url(), route.http2()), 1)))
+                        own -> List.of(new EdgeRouter.Place(written(own.url(), route.http2()), 1, "")))
                 .orElseGet(() -> places(others, route, leg));
         boolean raised = isPassedOver(plan) && others.stream().anyMatch(EdgeRouters::isUp);
         return EdgeDoor.of(leg.scheme(), route.here(), settings)
@@ -179,7 +180,10 @@ final class EdgeRouters {
                                 Objects.requireNonNull(
                                         leg.edges().get(server.backend().node())),
                                 route.http2()),
-                        up.isEmpty() ? 1 : server.weight().value() / unit))
+                        up.isEmpty() ? 1 : server.weight().value() / unit,
+                        server.caveats().contains(Caveat.COUNTED_APART)
+                                ? server.backend().id().serverName()
+                                : ""))
                 .toList();
     }
 

@@ -198,7 +198,9 @@ public final class TemplateModelBuilder {
         List<ServerModel> servers = plan.servers().stream()
                 .map(server -> ServerModels.server(server, localFirst))
                 .toList();
-        List<PoolModel> pools = ServerModels.pools(service, servers);
+        List<PoolModel> pools = ServerModels.pools(service, servers).stream()
+                .map(pool -> plan.countedApart() ? pool.countedApart() : pool)
+                .toList();
         SiteModel site = SiteModel.of(service, settings, logins);
         return new ServiceModel(
                 service.name().value(),

@@ -47,7 +47,8 @@ class PlanLoop {
                         stages.health(),
                         stages.primaries()::primaries,
                         stages.drains()::settle,
-                        stages.healthEvents()::settle),
+                        stages.healthEvents()::settle,
+                        stages.outliers()::outliers),
                 InstantSource.system());
     }
 

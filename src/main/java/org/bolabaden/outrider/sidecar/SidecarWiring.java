@@ -43,6 +43,7 @@ import org.bolabaden.outrider.observe.LibraryLog;
 import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.observe.SharedCollectors;
 import org.bolabaden.outrider.otlp.OtlpExport;
+import org.bolabaden.outrider.outliers.OutlierStage;
 import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.overview.CauseSource;
 import org.bolabaden.outrider.peers.CheckSharingStage;
@@ -203,6 +204,17 @@ class SidecarWiring {
                 () -> now.get().traefik().metrics(),
                 () -> services.get().services().keySet(),
                 events);
+        OutlierStage outliers = new OutlierStage(
+                new OutlierStage.Inputs(
+                        planned::plan,
+                        health::of,
+                        () -> haproxy.flatMap(HaproxyStage::responses),
+                        traefikMetrics::responses,
+                        traefikMetrics::readSoon,
+                        poller::running,
+                        engine::probeOnce),
+                planner::replan,
+                events);
         OutputStage outputs = new OutputStage(
                 ProxyOutputs.outputs(
                         settings,
@@ -244,6 +256,7 @@ class SidecarWiring {
                 haproxy,
                 traefik,
                 traefikMetrics,
+                outliers,
                 past,
                 otlp,
                 this::causes,
@@ -276,6 +289,7 @@ class SidecarWiring {
                 records,
                 poller,
                 traefikMetrics,
+                outliers,
                 distribution,
                 peers,
                 containers,

@@ -39,6 +39,7 @@ final class StageMetrics {
         stages.peers().register(meters, () -> stages.services().files(), stages.sharing());
         stages.events().counts().register(meters);
         traefik.register(meters);
+        stages.outliers().register(meters);
         DiscoveryMetrics.register(stages.discovery()::status, meters);
         DistributionMetrics.register(stages.registry(), stages.distribution(), meters);
         ProcessMetrics.register(meters);

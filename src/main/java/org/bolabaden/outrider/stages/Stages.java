@@ -27,6 +27,7 @@ import org.bolabaden.outrider.observe.EventLog;
 import org.bolabaden.outrider.observe.Heartbeat;
 import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.otlp.OtlpExport;
+import org.bolabaden.outrider.outliers.OutlierStage;
 import org.bolabaden.outrider.overview.CauseSource;
 import org.bolabaden.outrider.overview.Facts;
 import org.bolabaden.outrider.overview.Overview;
@@ -80,6 +81,7 @@ public record Stages(
         Optional<HaproxyStage> haproxy,
         RunningTraefik traefik,
         TraefikMetrics traefikMetrics,
+        OutlierStage outliers,
         HistoryStage history,
         Optional<OtlpExport> otlp,
         CauseSource noted,

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.bolabaden.outrider.observe.ResponseCounts;
 import org.bolabaden.outrider.observe.Traffic;
 import org.bolabaden.outrider.traefik.PrometheusText.Sample;
 
@@ -12,8 +13,9 @@ import org.bolabaden.outrider.traefik.PrometheusText.Sample;
  * What Traefik counts of the services of its file provider. Pure.
  *
  * @param services by the registry's name; some may be the operator's own
+ * @param responses of the services of all providers, by their full names in Traefik
  */
-record TraefikCounters(Map<String, OfService> services) {
+record TraefikCounters(Map<String, OfService> services, Map<String, ResponseCounts> responses) {
     private static final String REQUESTS = "traefik_service_requests_total";
     private static final String SECONDS = "traefik_service_request_duration_seconds_sum";
     private static final String RESPONSES = "traefik_service_request_duration_seconds_count";
@@ -23,6 +25,7 @@ record TraefikCounters(Map<String, OfService> services) {
 
     TraefikCounters {
         services = Map.copyOf(services);
+        responses = Map.copyOf(responses);
     }
 
     /**
@@ -67,13 +70,26 @@ record TraefikCounters(Map<String, OfService> services) {
      */
     static TraefikCounters read(String text) {
         Map<String, OfService> counted = new HashMap<>();
-        PrometheusText.read(
-                text,
-                WANTED,
-                sample -> service(sample.label("service"))
-                        .ifPresent(name -> counted.put(
-                                name, counted.getOrDefault(name, OfService.NONE).with(sample))));
-        return new TraefikCounters(counted);
+        Map<String, ResponseCounts> responses = new HashMap<>();
+        PrometheusText.read(text, WANTED, sample -> {
+            service(sample.label("service"))
+                    .ifPresent(name -> counted.put(
+                            name, counted.getOrDefault(name, OfService.NONE).with(sample)));
+            if (sample.name().equals(REQUESTS)) {
+                responses.merge(sample.label("service"), responses(sample), ResponseCounts::plus);
+            }
+        });
+        return new TraefikCounters(counted, responses);
+    }
+
+    /** Traefik counts a request when it ends, with the code 499 if the visitor has left, and with 0 after an upgrade. */
+    private static ResponseCounts responses(Sample requests) {
+        String code = requests.label("code");
+        long count = (long) requests.value();
+        if (code.equals("499")) {
+            return new ResponseCounts(0, 0, count, 0);
+        }
+        return code.startsWith("5") ? new ResponseCounts(0, count, 0, 0) : new ResponseCounts(count, 0, 0, 0);
     }
 
     /** The registry's name: {@code builtin:traefik-http} gives the pools of a service its name and a colon more. */

@@ -13,6 +13,7 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.observe.MetricsWriter.MetricType;
+import org.bolabaden.outrider.observe.ResponseCounts;
 import org.bolabaden.outrider.observe.SampledMeters;
 import org.bolabaden.outrider.observe.Traffic;
 import org.bolabaden.outrider.observe.Worker;
@@ -26,11 +27,15 @@ import org.jspecify.annotations.Nullable;
  * outrider_traefik_requests_total{service,code}} and the summary {@code outrider_traefik_response_seconds}. Nothing while
  * no URL is set.
  *
- * <p>Read every ten seconds by a thread of its own, so that no scrape waits for Traefik; counters are Traefik's own and
+ * <p>Read every two to ten seconds by a thread of its own, so that no scrape waits for Traefik; counters are Traefik's own and
  * begin at 0 when it starts.
  */
 public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
+    // Outlier detection needs them this often. A large page is read more rarely, so that reading takes a hundredth of
+    // the time.
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(2);
+    private static final int SHARE = 100;
     private static final long OLDEST = 3 * INTERVAL.toNanos();
     // At the start it may come up after us.
     private static final int TOLD_AT = 3;
@@ -42,6 +47,8 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private final EventSink events;
     private final Worker worker;
     private int failures;
+    // What a reading costs, without the moments in which the machine is busy.
+    private long quickest = SHORTEST_PAUSE.toNanos() / SHARE;
     private volatile @Nullable Reading last;
 
     /**
@@ -71,12 +78,24 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     }
 
     private Duration turn() {
+        long began = System.nanoTime();
         try {
             look();
         } catch (RuntimeException | Error bug) {
             failed(bug.toString());
         }
-        return INTERVAL;
+        long took = System.nanoTime() - began;
+        quickest = Math.min(took, quickest + quickest / 8);
+        return last == null
+                ? INTERVAL
+                : Duration.ofNanos(Math.clamp(quickest * SHARE, SHORTEST_PAUSE.toNanos(), INTERVAL.toNanos()));
+    }
+
+    /** Has them read now, unless the last reading failed. Never blocks. */
+    public void readSoon() {
+        if (last != null) {
+            worker.wake();
+        }
     }
 
     /** Reads once, if there is a URL. */
@@ -148,6 +167,11 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
             out.sample("_sum").label("service", service).is(counted.seconds());
             out.sample("_count").label("service", service).is(counted.responses());
         });
+    }
+
+    /** What became of the requests of each of Traefik's services, by its full name; empty while the metrics are not read. */
+    public Optional<Map<String, ResponseCounts>> responses() {
+        return Optional.ofNullable(last).map(read -> read.counters().responses());
     }
 
     /** What it has counted of each service; nothing while it is not read. It counts no sessions of a service. */

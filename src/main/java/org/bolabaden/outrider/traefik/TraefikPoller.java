@@ -111,6 +111,11 @@ public final class TraefikPoller implements Stage {
         return health;
     }
 
+    /** What the API showed last, without Outrider's own routers; empty if it never answered. For any thread. */
+    public Optional<TraefikConfig> running() {
+        return reader.snapshot().running();
+    }
+
     /** Why Traefik's API cannot be read; empty if it can. */
     public Optional<String> fault() {
         return health.fault();

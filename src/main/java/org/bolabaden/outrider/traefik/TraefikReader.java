@@ -14,7 +14,7 @@ final class TraefikReader {
     private final ProviderFiles files = new ProviderFiles();
     private final TraefikLists lists = new TraefikLists();
     private final ApiHealth health;
-    private TraefikSnapshot last = TraefikSnapshot.NOTHING;
+    private volatile TraefikSnapshot last = TraefikSnapshot.NOTHING;
     private Optional<JsonNode> counts = Optional.empty();
 
     TraefikReader(ApiHealth health) {

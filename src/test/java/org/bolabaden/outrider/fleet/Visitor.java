@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** A client with one source address. It keeps a connection for each node and host, as a browser does. For one thread at a time. */
 public final class Visitor implements AutoCloseable {
@@ -35,6 +37,17 @@ public final class Visitor implements AutoCloseable {
         } catch (IOException failed) {
             // A server may close a kept connection at any time.
             return old != null ? askAt(target, visit) : new Answer(0, Map.of(), failed.toString());
+        }
+    }
+
+    /** Asks on a new connection, and leaves after that time. Any thread may call this. */
+    public Answer askOnce(String target, Visit visit, Duration patience) {
+        try (Connection connection = new Connection(sockets, address, target, visit)) {
+            CompletableFuture.delayedExecutor(patience.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                    .execute(connection::close);
+            return connection.exchange(visit);
+        } catch (IOException failed) {
+            return new Answer(0, Map.of(), failed.toString());
         }
     }
 

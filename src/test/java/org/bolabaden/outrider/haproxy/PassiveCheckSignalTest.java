@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.observe.ResponseCounts;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.ServiceName;
@@ -13,37 +14,43 @@ import org.junit.jupiter.api.Test;
 
 class PassiveCheckSignalTest {
     private static final BackendId BACKEND = new BackendId(new ServiceName("a"), new Endpoint("h", 1));
-    private static final ServerCounters BEFORE = new ServerCounters(2, 10, 1_000, 5_000, 3, 4, true);
+    private static final ServerCounters BEFORE =
+            new ServerCounters(2, 10, 1_000, 5_000, 3, 4, true, ResponseCounts.NONE);
 
     @Test
     void risingConnectionErrorsAreASign() {
-        assertThat(PassiveCheckSignal.between(BEFORE, new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true)))
+        assertThat(PassiveCheckSignal.between(
+                        BEFORE, new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, ResponseCounts.NONE)))
                 .contains(PassiveCheckSignal.CONNECT_ERRORS);
     }
 
     @Test
     void risingResponseErrorsAreASign() {
-        assertThat(PassiveCheckSignal.between(BEFORE, new ServerCounters(2, 11, 1_100, 5_500, 3, 5, true)))
+        assertThat(PassiveCheckSignal.between(
+                        BEFORE, new ServerCounters(2, 11, 1_100, 5_500, 3, 5, true, ResponseCounts.NONE)))
                 .contains(PassiveCheckSignal.RESPONSE_ERRORS);
     }
 
     @Test
     void requestsWithoutAByteInReturnAreAStall() {
-        assertThat(PassiveCheckSignal.between(BEFORE, new ServerCounters(4, 12, 1_200, 5_000, 3, 4, true)))
+        assertThat(PassiveCheckSignal.between(
+                        BEFORE, new ServerCounters(4, 12, 1_200, 5_000, 3, 4, true, ResponseCounts.NONE)))
                 .contains(PassiveCheckSignal.STALL);
     }
 
     @Test
     void trafficThatIsAnsweredIsNoSign() {
-        assertThat(PassiveCheckSignal.between(BEFORE, new ServerCounters(4, 12, 1_200, 5_001, 3, 4, true)))
+        assertThat(PassiveCheckSignal.between(
+                        BEFORE, new ServerCounters(4, 12, 1_200, 5_001, 3, 4, true, ResponseCounts.NONE)))
                 .isEmpty();
     }
 
     @Test
     void aRequestThatHasOnlyJustComeIsNoSign() {
-        ServerCounters idle = new ServerCounters(0, 10, 1_000, 5_000, 3, 4, true);
+        ServerCounters idle = new ServerCounters(0, 10, 1_000, 5_000, 3, 4, true, ResponseCounts.NONE);
 
-        assertThat(PassiveCheckSignal.between(idle, new ServerCounters(1, 11, 1_100, 5_000, 3, 4, true)))
+        assertThat(PassiveCheckSignal.between(
+                        idle, new ServerCounters(1, 11, 1_100, 5_000, 3, 4, true, ResponseCounts.NONE)))
                 .isEmpty();
     }
 
@@ -54,7 +61,7 @@ class PassiveCheckSignalTest {
 
     @Test
     void anotherWorkerBeginsAnew() {
-        assertThat(PassiveCheckSignal.between(BEFORE, new ServerCounters(1, 1, 10, 0, 9, 9, true)))
+        assertThat(PassiveCheckSignal.between(BEFORE, new ServerCounters(1, 1, 10, 0, 9, 9, true, ResponseCounts.NONE)))
                 .isEqualTo(Optional.empty());
     }
 
@@ -89,8 +96,8 @@ class PassiveCheckSignalTest {
     @Test
     void aServerThatWentOutOfRotationIsAskedAtOnceAtItsNextFault() {
         PassiveCheckLimit suspicions = new PassiveCheckLimit();
-        ServerCounters failing = new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true);
-        ServerCounters out = new ServerCounters(2, 11, 1_100, 5_500, 4, 4, false);
+        ServerCounters failing = new ServerCounters(2, 11, 1_100, 5_500, 4, 4, true, ResponseCounts.NONE);
+        ServerCounters out = new ServerCounters(2, 11, 1_100, 5_500, 4, 4, false, ResponseCounts.NONE);
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 0)).isPresent();
         assertThat(suspicions.worthACheck(BACKEND, BEFORE, failing, 1)).isEmpty();
 

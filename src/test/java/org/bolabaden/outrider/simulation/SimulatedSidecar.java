@@ -31,6 +31,7 @@ import org.bolabaden.outrider.health.VerdictChange;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.peers.NodeReport;
 import org.bolabaden.outrider.plan.HealthEventReporter;
+import org.bolabaden.outrider.plan.Outliers;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.plan.Planner;
@@ -137,7 +138,13 @@ public final class SimulatedSidecar {
                 machine.clock());
         maker = new Planner(
                 new Planner.Known(
-                        () -> ++sequence, this::running, board, machine::primaries, drains::settle, reports::settle),
+                        () -> ++sequence,
+                        this::running,
+                        board,
+                        machine::primaries,
+                        drains::settle,
+                        reports::settle,
+                        () -> Outliers.NONE),
                 machine.clock());
         pace = new RenderSchedule(machine.nanos(), RenderSchedule.NEVER, RenderSchedule.NEVER, false, true);
         applying = new SimulatedLoop(machine, this::applyTurn);

@@ -1,0 +1,49 @@
+package org.bolabaden.outrider.outliers;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.registry.BackendId;
+
+/**
+ * That visitors of a service get errors, and no twin does better.
+ *
+ * @param whole true if most requests fail and Outrider's own request for the front page does too
+ * @param evidence for people
+ */
+record FailingSite(boolean whole, String evidence) {
+    // The comparisons of twins come first.
+    private static final Duration LASTING = Duration.ofSeconds(4);
+    private static final Duration REMEMBERED = Duration.ofSeconds(30);
+    private static final int LATEST = 20;
+    private static final int FAILURES_NEEDED = 5;
+    // Fewer may be one visitor's uploads.
+    private static final int UNANSWERED_NEEDED = 10;
+
+    /**
+     * Judges the latest requests. Requests without an answer may be long polls or uploads, so they count only if the front page fails
+     * too, or if no request at all gets an answer.
+     *
+     * @param since when the results became suspicious
+     */
+    static Optional<FailingSite> of(
+            RecentOutcomes recent, Set<BackendId> serving, FrontPages pages, Instant since, Instant now) {
+        Outcomes latest = recent.latest(LATEST, serving);
+        if (now.isBefore(since.plus(LASTING)) || latest.bad() < FAILURES_NEEDED) {
+            return Optional.empty();
+        }
+        if (latest.badShare() >= 0.5 && pages.failing().keySet().containsAll(serving)) {
+            return Optional.of(
+                    new FailingSite(true, latest + ", and " + pages.failing().get(Collections.min(serving))));
+        }
+        boolean errors =
+                latest.failed() >= Math.max(FAILURES_NEEDED, ServiceWatch.SUSPICIOUS_SHARE * latest.requests());
+        boolean silence = latest.answered() == 0 && latest.unanswered() >= UNANSWERED_NEEDED;
+        boolean goesOn = recent.since(now.minus(REMEMBERED), serving).bad() > 0;
+        return (errors || silence) && goesOn
+                ? Optional.of(new FailingSite(false, latest.toString()))
+                : Optional.empty();
+    }
+}

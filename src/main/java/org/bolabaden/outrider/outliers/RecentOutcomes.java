@@ -1,0 +1,65 @@
+package org.bolabaden.outrider.outliers;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.Set;
+import org.bolabaden.outrider.registry.BackendId;
+
+/** The outcomes of one service's requests in the last two minutes, as the readings of the counters brought them. */
+final class RecentOutcomes {
+    static final Duration KEPT = Duration.ofMinutes(2);
+
+    private final Deque<Sample> newestFirst = new ArrayDeque<>();
+
+    /** The backends are several where Traefik has counted them together. */
+    private record Sample(Instant at, Set<BackendId> backends, Outcomes outcomes) {}
+
+    void add(Instant now, Set<BackendId> backends, Outcomes outcomes) {
+        newestFirst.addFirst(new Sample(now, backends, outcomes));
+    }
+
+    /** Forgets what is too old, and all samples that include one of those backends. */
+    void forget(Instant now, Set<BackendId> backends) {
+        newestFirst.removeIf(
+                sample -> sample.at().plus(KEPT).isBefore(now) || !Collections.disjoint(sample.backends(), backends));
+    }
+
+    boolean isEmpty() {
+        return newestFirst.isEmpty();
+    }
+
+    /** The latest readings of those backends that together hold at least that many requests, or all if there are fewer. */
+    Outcomes latest(int requests, Set<BackendId> backends) {
+        Outcomes sum = Outcomes.NONE;
+        Instant reading = Instant.MAX;
+        for (Sample sample : newestFirst) {
+            if (sum.requests() >= requests && sample.at().isBefore(reading)) {
+                break;
+            }
+            if (backends.containsAll(sample.backends())) {
+                sum = sum.plus(sample.outcomes());
+                reading = sample.at();
+            }
+        }
+        return sum;
+    }
+
+    /** What was read of those backends after that time. */
+    Outcomes since(Instant time, Set<BackendId> backends) {
+        return newestFirst.stream()
+                .takeWhile(sample -> sample.at().isAfter(time))
+                .filter(sample -> backends.containsAll(sample.backends()))
+                .map(Sample::outcomes)
+                .reduce(Outcomes.NONE, Outcomes::plus);
+    }
+
+    /** Returns true if requests have gone wrong at backends that were counted together. */
+    boolean hasPooledFailures() {
+        return newestFirst.stream()
+                .anyMatch(sample ->
+                        sample.backends().size() > 1 && sample.outcomes().bad() > 0);
+    }
+}

@@ -1,0 +1,120 @@
+package org.bolabaden.outrider.outliers;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.registry.Backend;
+import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.RouteLeg;
+import org.bolabaden.outrider.registry.Service;
+import org.bolabaden.outrider.registry.ServiceName;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
+import org.jspecify.annotations.Nullable;
+
+/** Tells which backends stand behind a service in Traefik's metrics. Pure. */
+final class TraefikServices {
+    // builtin:traefik-http names them SERVICE[:POOL][:hosts|:edges][:at:SERVER], and SERVICE[:http][:at:SERVER] for
+    // another node's.
+    private static final String PROVIDER = "@file";
+    private static final String AT = ":at:";
+
+    private final Plan plan;
+    private final Optional<TraefikConfig> traefik;
+    private @Nullable Map<String, List<BackendId>> containers;
+
+    /** The configuration tells the services of this node's own containers. */
+    TraefikServices(Plan plan, Optional<TraefikConfig> traefik) {
+        this.plan = plan;
+        this.traefik = traefik;
+    }
+
+    /** Returns one set of backends for each service of the plan whose requests are counted under that name. */
+    Stream<Set<BackendId>> behind(String name) {
+        return Stream.concat(
+                rendered(name).stream(),
+                containers().getOrDefault(name, List.of()).stream().map(Set::of));
+    }
+
+    private Optional<Set<BackendId>> rendered(String name) {
+        if (!name.endsWith(PROVIDER)) {
+            return Optional.empty();
+        }
+        String[] poolAndServer =
+                name.substring(0, name.length() - PROVIDER.length()).split(AT, 2);
+        List<String> parts = List.of(poolAndServer[0].split(":", -1));
+        return planned(parts.getFirst())
+                .filter(service -> !isCountedByHaproxy(service.service(), parts))
+                .map(service -> service.servers().stream()
+                        .filter(server -> server.admin() == ServerPlan.Admin.READY)
+                        .map(ServerPlan::backend)
+                        .filter(backend -> poolAndServer.length > 1
+                                ? backend.id().serverName().equals(poolAndServer[1])
+                                : isIn(parts.subList(1, parts.size()), backend, service.service()))
+                        .map(Backend::id)
+                        .collect(Collectors.toSet()))
+                .filter(backends -> !backends.isEmpty());
+    }
+
+    private Optional<ServicePlan> planned(String name) {
+        try {
+            return Optional.ofNullable(plan.services().get(new ServiceName(name)));
+        } catch (IllegalArgumentException usersOwn) {
+            return Optional.empty();
+        }
+    }
+
+    /** HAProxy counts each server of a hop's pool, and Outrider reads the pool of the first leg. */
+    private static boolean isCountedByHaproxy(Service service, List<String> parts) {
+        return !parts.contains("http")
+                && service.route()
+                        .filter(route -> route.legs().getFirst().way() == RouteLeg.Way.PROXY_POOL)
+                        .isPresent();
+    }
+
+    private static boolean isIn(List<String> pool, Backend backend, Service service) {
+        boolean remote = pool.contains("peers") || service.route().isPresent();
+        return !(backend.local() ? remote : pool.contains("local"))
+                && !pool.contains(backend.url().isPresent() ? "hosts" : "edges");
+    }
+
+    private Map<String, List<BackendId>> containers() {
+        if (containers == null) {
+            Map<String, List<BackendId>> found = new HashMap<>();
+            traefik.ifPresent(config -> findContainers(config.http(), found));
+            containers = found;
+        }
+        return containers;
+    }
+
+    private void findContainers(TraefikConfig.Routing http, Map<String, List<BackendId>> found) {
+        Map<String, String> services = new HashMap<>();
+        http.routers().values().forEach(router -> services.put(router.shortName(), router.service()));
+        for (ServicePlan service : plan.services().values()) {
+            service.service()
+                    .route()
+                    .map(route -> services.get(route.router()))
+                    .ifPresent(name -> service.service().backends().stream()
+                            .filter(Backend::local)
+                            .forEach(backend -> withChildren(http, name)
+                                    .forEach(counted -> found.computeIfAbsent(counted, _ -> new ArrayList<>())
+                                            .add(backend.id()))));
+        }
+    }
+
+    /** Traefik counts at the load balancers alone. A mirror's responses reach no visitor. */
+    private static Stream<String> withChildren(TraefikConfig.Routing http, String name) {
+        return Stream.concat(
+                Stream.of(name),
+                Stream.ofNullable(http.services().get(name))
+                        .filter(service -> !service.type().equals("mirroring"))
+                        .flatMap(service -> service.children().stream()));
+    }
+}

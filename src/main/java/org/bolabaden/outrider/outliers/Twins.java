@@ -1,0 +1,67 @@
+package org.bolabaden.outrider.outliers;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.health.BackendHealth;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.registry.Backend;
+import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.Balance;
+import org.bolabaden.outrider.registry.DiscoveredRoute;
+import org.bolabaden.outrider.registry.Service;
+
+/**
+ * The backends of one service that may serve as far as checks and drains go.
+ *
+ * @param up those backends
+ * @param doubted those of them whose last check failed, so that the checks are about to decide
+ */
+record Twins(Service service, List<Backend> up, Set<BackendId> doubted) {
+    /** The twins of a planned service. The plan has an ejected backend as held, so its own checks tell whether it is up. */
+    static Twins of(ServicePlan plan, Function<BackendId, Optional<BackendHealth>> health) {
+        List<Backend> up = plan.servers().stream()
+                .filter(server -> server.admin() == ServerPlan.Admin.READY
+                        || server.caveats().contains(ServerPlan.Caveat.HELD))
+                .map(ServerPlan::backend)
+                .filter(backend -> backend.weight().value() > 0)
+                .filter(backend -> health.apply(backend.id())
+                        .filter(known -> known.verdict().up())
+                        .isPresent())
+                .toList();
+        Set<BackendId> doubted = up.stream()
+                .map(Backend::id)
+                .filter(backend -> health.apply(backend)
+                        .flatMap(BackendHealth::last)
+                        .filter(result -> !result.passed())
+                        .isPresent())
+                .collect(Collectors.toSet());
+        return new Twins(plan.service(), up, doubted);
+    }
+
+    Set<BackendId> ids() {
+        return up.stream().map(Backend::id).collect(Collectors.toSet());
+    }
+
+    /** Returns true if weights alone decide which backend gets a request, and neither a cookie nor the open connections. */
+    boolean goByWeight() {
+        return service.balance() == Balance.ROUNDROBIN
+                && !service.site().sticky()
+                && service.route().filter(DiscoveredRoute::sticky).isEmpty();
+    }
+
+    /**
+     * Returns true if the backend divides its requests by weight with one of those twins. A local backend does not with the peers that
+     * stand by for it, and a container that has its own router in this node's Traefik does not with any twin.
+     */
+    boolean sharesRequests(Backend backend, Set<BackendId> twins) {
+        List<Backend> others =
+                up.stream().filter(twin -> twins.contains(twin.id())).toList();
+        boolean localTwin = others.stream().anyMatch(Backend::local);
+        return goByWeight()
+                && (backend.local() ? localTwin && service.route().isEmpty() : !localTwin && !others.isEmpty());
+    }
+}

@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.plan;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.health.Verdict;
+import org.bolabaden.outrider.plan.ServerPlan.Caveat;
+import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.ServiceName;
+import org.bolabaden.outrider.registry.Weight;
+
+/**
+ * What visitors' results ask of a plan. Pure.
+ *
+ * <p>An ejected backend is planned like one that is held for flapping. It therefore serves whenever no other backend is up, and no
+ * mistake in the detection can take the last backend out.
+ *
+ * @param ejected why each backend is out
+ * @param onTrial why each backend gets only a small share of its pool's requests
+ * @param countedApart services whose servers each get a service of their own in Traefik, which counts by service alone
+ */
+public record Outliers(Map<BackendId, String> ejected, Map<BackendId, String> onTrial, Set<ServiceName> countedApart) {
+    public static final Outliers NONE = new Outliers(Map.of(), Map.of(), Set.of());
+
+    // Beside one twin of weight 100, that is a twelfth of the requests.
+    private static final int TRIAL_WEIGHT = 9;
+
+    public Outliers {
+        ejected = Map.copyOf(ejected);
+        onTrial = Map.copyOf(onTrial);
+        countedApart = Set.copyOf(countedApart);
+    }
+
+    /** Returns what the checks say, with an ejected backend as held. */
+    BackendSnapshot judged(BackendId backend, BackendSnapshot checked) {
+        String why = ejected.get(backend);
+        Verdict verdict = checked.verdict();
+        if (why == null || !verdict.up()) {
+            return checked;
+        }
+        return new BackendSnapshot(
+                new Verdict(Verdict.Status.HELD, verdict.since(), why, verdict.address()),
+                checked.latency(),
+                checked.recovered(),
+                checked.answer());
+    }
+
+    /** Returns the plan with the weights of the trials, and with the servers marked that are counted apart. */
+    Plan applied(Plan plan) {
+        if (onTrial.isEmpty() && countedApart.isEmpty()) {
+            return plan;
+        }
+        Map<ServiceName, ServicePlan> services = new LinkedHashMap<>(plan.services());
+        onTrial.keySet().stream()
+                .map(BackendId::service)
+                .distinct()
+                .forEach(name -> services.computeIfPresent(name, (_, service) -> weighed(service)));
+        countedApart.forEach(name -> services.computeIfPresent(
+                name,
+                (_, service) -> service.with(service.servers().stream()
+                        .map(server -> server.with(Caveat.COUNTED_APART))
+                        .toList())));
+        return new Plan(plan.sequence(), services, plan.forwarding());
+    }
+
+    /** The weights are scaled so that the heaviest trusted server has 100, since the user's may be too small to divide. */
+    private ServicePlan weighed(ServicePlan service) {
+        int heaviest = service.servers().stream()
+                .filter(server -> server.serving()
+                        && !onTrial.containsKey(server.backend().id()))
+                .mapToInt(server -> server.weight().value())
+                .max()
+                .orElse(0);
+        return heaviest == 0
+                ? service
+                : service.with(service.servers().stream()
+                        .map(server -> server.serving() ? weighed(server, heaviest) : server)
+                        .toList());
+    }
+
+    private ServerPlan weighed(ServerPlan server, int heaviest) {
+        int scaled = Math.max(1, server.weight().value() * Weight.DEFAULT.value() / heaviest);
+        String why = onTrial.get(server.backend().id());
+        return why == null
+                ? server.weighing(new Weight(scaled))
+                : server.weighing(new Weight(Math.min(scaled, TRIAL_WEIGHT)))
+                        .because("on trial with a small share: " + why);
+    }
+}

@@ -1,0 +1,56 @@
+package org.bolabaden.outrider.fleet;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/** Strangers who arrive at a steady pace, whatever became of those before them. Each leaves after two seconds without an answer. */
+final class Crowd implements AutoCloseable {
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final int MOST_REQUESTS = 50_000;
+
+    private final List<Seen> seen = new ArrayList<>();
+    private volatile boolean stopped;
+
+    /** What one stranger got, and when he asked, by the nano clock. */
+    record Seen(long asked, Answer answer) {}
+
+    /** They ask that node for the URLs in turn. */
+    Crowd(Fleet fleet, FleetNode node, Duration pace, String... urls) {
+        Visitor visitor = fleet.newVisitor(Source.STRANGER);
+        Thread.startVirtualThread(() -> {
+            for (int sent = 0; !stopped && sent < MOST_REQUESTS; sent++) {
+                Visit visit = Visit.of(urls[sent % urls.length]);
+                long asked = System.nanoTime();
+                Thread.startVirtualThread(
+                        () -> add(new Seen(asked, visitor.askOnce(node.publicAddress(), visit, PATIENCE))));
+                LockSupport.parkNanos(pace.toNanos());
+            }
+        });
+    }
+
+    private synchronized void add(Seen one) {
+        seen.add(one);
+    }
+
+    /** The answers to those who asked after that time, as far as they have come. */
+    synchronized List<Answer> since(long nanos) {
+        return seen.stream()
+                .filter(one -> one.asked() - nanos >= 0)
+                .map(Seen::answer)
+                .toList();
+    }
+
+    /** The last so many answers. */
+    synchronized List<Answer> latest(int count) {
+        return seen.subList(Math.max(0, seen.size() - count), seen.size()).stream()
+                .map(Seen::answer)
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        stopped = true;
+    }
+}
