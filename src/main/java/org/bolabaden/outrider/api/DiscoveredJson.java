@@ -47,8 +47,9 @@ public final class DiscoveredJson {
      * @param scheme {@code https} or {@code http}
      * @param way {@code proxy}: with the visitor's address; {@code headers}: with this node's
      * @param reason why it is not {@code proxy}, with the remedy; else empty
+     * @param detour the node by way of which the requests go, where this node has no direct link
      */
-    public record Hop(String node, String scheme, String way, String reason) {}
+    public record Hop(String node, String scheme, String way, String reason, Optional<String> detour) {}
 
     /**
      * A route of another node that this node refuses, because the hop would not be safe for it.
@@ -124,7 +125,8 @@ public final class DiscoveredJson {
                                 hop.node().value(),
                                 hop.scheme().word(),
                                 hop.way().word(),
-                                hop.reason()))
+                                hop.reason(),
+                                hop.detour().map(NodeName::value)))
                         .toList(),
                 status.unserved().stream()
                         .map(one -> new Refused(

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.peers.NodeReport;
+import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.stages.Stages;
 
 /** The sidecars of the other nodes as JSON: public surface, changed on purpose only. */
@@ -28,6 +29,7 @@ public final class PeerJson {
      * @param sees whether it reaches each of its own peers
      * @param notUp the backends that it does not judge up, the first hundred
      * @param sentToken whether it is sent the token of {@code peers.token_file} itself, as releases want it that know no proof
+     * @param heardBy the peer that passes its reports on, where it does not answer this node
      */
     public record Peer(
             String node,
@@ -44,7 +46,8 @@ public final class PeerJson {
             int drains,
             Map<String, Boolean> sees,
             List<String> notUp,
-            boolean sentToken) {}
+            boolean sentToken,
+            Optional<String> heardBy) {}
 
     private static final int MOST = 100;
 
@@ -74,7 +77,8 @@ public final class PeerJson {
                 view.map(told -> told.drains().drains().all().size()).orElse(0),
                 sees,
                 view.map(PeerJson::notUp).orElse(List.of()),
-                peer.sentToken());
+                peer.sentToken(),
+                peer.heardOnlyBy().map(NodeName::value));
     }
 
     private static List<String> notUp(NodeReport view) {

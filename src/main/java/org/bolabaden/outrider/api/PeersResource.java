@@ -4,6 +4,7 @@ import io.smallrye.common.annotation.Blocking;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
@@ -12,10 +13,15 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.peers.NodeReport;
 import org.bolabaden.outrider.peers.NodeReportJson;
+import org.bolabaden.outrider.peers.PeerExchange;
 import org.bolabaden.outrider.peers.proof.AnswerProof;
+import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -35,7 +41,7 @@ public class PeersResource {
     private final Stages stages;
     private final PeerAuthentication door;
     // One for all that ask: they ask every two seconds, and it seldom changes.
-    private volatile @Nullable Written written;
+    private final Map<NodeName, Written> written = new ConcurrentHashMap<>();
 
     private record Written(NodeReport view, String body, String tag) {}
 
@@ -62,9 +68,11 @@ public class PeersResource {
     public Response local(
             @Context HttpServerRequest request, @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
         PeerAuthentication.Visitor visitor = door.admit(request);
-        NodeReport view = stages.report();
-        visitor.requireMeans(view.node());
-        Written now = written(view);
+        NodeReport own = stages.report();
+        visitor.requireMeans(own.node());
+        Written now = written(Optional.ofNullable(request.getHeader(PeerExchange.ABOUT))
+                .map(this::heardOf)
+                .orElse(own));
         boolean same = now.tag().equals(known);
         Response.ResponseBuilder answer =
                 same ? Response.notModified() : Response.ok(now.body(), MediaType.APPLICATION_JSON_TYPE);
@@ -74,12 +82,21 @@ public class PeersResource {
         return answer.build();
     }
 
+    /** Only what this node hears itself is passed on, so no report goes in circles or outlives its node. */
+    private NodeReport heardOf(String node) {
+        return stages.peers().fleet().members().stream()
+                .filter(peer -> peer.node().value().equals(node) && peer.answersDirectly())
+                .flatMap(peer -> peer.view().stream())
+                .findFirst()
+                .orElseThrow(() -> new NotFoundException("this sidecar does not reach the one that is asked for"));
+    }
+
     private Written written(NodeReport view) {
-        Written last = written;
+        Written last = written.get(view.node());
         if (last == null || !last.view().equals(view)) {
             byte[] bytes = NodeReportJson.write(view);
             last = new Written(view, new String(bytes, StandardCharsets.UTF_8), tag(bytes, view));
-            written = last;
+            written.put(view.node(), last);
         }
         return last;
     }

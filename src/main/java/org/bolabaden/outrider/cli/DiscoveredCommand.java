@@ -82,6 +82,7 @@ final class DiscoveredCommand extends JsonCommand {
                     .printf(
                             "%s  %s%n",
                             name, hop.reason().isEmpty() ? "PROXY, with the visitor's address" : "by headers");
+            hop.detour().ifPresent(way -> terminal.say("  no direct link: the requests go by way of " + way));
             if (!hop.reason().isEmpty()) {
                 terminal.say("  " + hop.reason());
             }

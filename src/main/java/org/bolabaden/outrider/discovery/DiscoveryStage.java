@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.ways.HopProof;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
+import org.bolabaden.outrider.discovery.ways.LinkWatch;
 import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
@@ -60,6 +61,7 @@ public final class DiscoveryStage implements Stage {
     private volatile EdgeCheckPace pace = new EdgeCheckPace(Map.of());
     private volatile Map<NodeName, NodeOffers> offersByNode;
     // Of the worker.
+    private final LinkWatch links;
     private Map<NodeName, NodeOffers> written;
     private boolean working;
     private boolean awaiting = true;
@@ -102,6 +104,7 @@ public final class DiscoveryStage implements Stage {
                 () -> prover.known().resolved(),
                 this::offered,
                 clock);
+        this.links = new LinkWatch(offers.links());
         this.traefik = traefik;
         traefik.discoverWith(offers::take, drained::look);
         this.merged = merge(now, known(now), Optional.empty());
@@ -225,6 +228,11 @@ public final class DiscoveryStage implements Stage {
         return offersByNode;
     }
 
+    /** The node by way of which this node passes on requests for that one; empty: it sends them straight there. */
+    public Optional<NodeName> detour(NodeName node) {
+        return Optional.ofNullable(offers.links().detours().get(node));
+    }
+
     /** What an operator may see of it. */
     public DiscoveryStatus status() {
         if (files.get().settings().discovery().isEmpty()) {
@@ -244,6 +252,7 @@ public final class DiscoveryStage implements Stage {
     private Duration turn() {
         Configuration now = files.get();
         if (now.settings().discovery().isPresent()) {
+            offers.tell(links.look(merged.choices().linked()));
             Map<NodeName, NodeOffers> latest = latest(now);
             if (!latest.equals(offersByNode)) {
                 offersByNode = latest;
@@ -266,7 +275,7 @@ public final class DiscoveryStage implements Stage {
                 kept.write(() -> disk.write(latest));
             }
         }
-        return PACE;
+        return links.pause();
     }
 
     private void shareChallenges(NodeSettings settings) {
@@ -337,6 +346,7 @@ public final class DiscoveryStage implements Stage {
     @Override
     public void close() {
         worker.close();
+        links.close();
         prover.close();
         challenges.close();
     }

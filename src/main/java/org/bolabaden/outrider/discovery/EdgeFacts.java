@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.bolabaden.outrider.discovery.ways.Links;
 import org.bolabaden.outrider.registry.EdgeScheme;
 
 /**
@@ -15,6 +16,7 @@ import org.bolabaden.outrider.registry.EdgeScheme;
  * @param widePriorities those of the routers that take hosts which they do not name, such as a catch-all
  * @param tlsOptions the names of the TLS options that its files define and that ask for no client certificate
  * @param doors the entry points for visitors
+ * @param links which other nodes' edges the node does not reach directly
  */
 public record EdgeFacts(
         boolean provable,
@@ -22,12 +24,17 @@ public record EdgeFacts(
         boolean carries,
         List<Integer> widePriorities,
         List<String> tlsOptions,
-        Map<EdgeScheme, Door> doors) {
+        Map<EdgeScheme, Door> doors,
+        Links links) {
 
     public EdgeFacts {
         widePriorities = List.copyOf(widePriorities);
         tlsOptions = List.copyOf(tlsOptions);
         doors = Collections.unmodifiableMap(new TreeMap<>(doors));
+    }
+
+    EdgeFacts with(Links other) {
+        return new EdgeFacts(provable, quiet, carries, widePriorities, tlsOptions, doors, other);
     }
 
     /**

@@ -6,8 +6,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.discovery.ways.Links;
 import org.bolabaden.outrider.registry.AddressRange;
 import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.NodeName;
 
 /** {@link EdgeFacts} as JSON. Entries that cannot be are left out. */
 final class EdgeFactsJson {
@@ -19,6 +23,9 @@ final class EdgeFactsJson {
         into.put("provable", facts.provable()).put("quiet", facts.quiet()).put("carries", facts.carries());
         facts.widePriorities().forEach(into.putArray("wide_priorities")::add);
         facts.tlsOptions().forEach(into.putArray("tls_options")::add);
+        facts.links().unreached().stream().map(NodeName::value).forEach(into.putArray("unreached")::add);
+        ObjectNode detours = into.putObject("detours");
+        facts.links().detours().forEach((node, way) -> detours.put(node.value(), way.value()));
         facts.doors().forEach((scheme, door) -> {
             ObjectNode one = into.putObject(scheme.word()).put("tls_options", door.tlsOptions());
             door.trusted().forEach(one.putArray("trusted")::add);
@@ -48,7 +55,25 @@ final class EdgeFactsJson {
                         .map(JsonNode::asInt)
                         .toList(),
                 names(from.path("tls_options")),
-                doors));
+                doors,
+                links(from)));
+    }
+
+    private static Links links(JsonNode from) {
+        return new Links(
+                OffersJson.texts(from.path("unreached")).stream()
+                        .filter(HostName::isValid)
+                        .limit(MOST)
+                        .map(NodeName::new)
+                        .collect(Collectors.toSet()),
+                from.path("detours")
+                        .propertyStream()
+                        .filter(one -> HostName.isValid(one.getKey())
+                                && HostName.isValid(one.getValue().asText()))
+                        .limit(MOST)
+                        .collect(Collectors.toMap(
+                                one -> new NodeName(one.getKey()),
+                                one -> new NodeName(one.getValue().asText()))));
     }
 
     private static EdgeFacts.Door door(JsonNode from) {

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.ways.HopProof;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
+import org.bolabaden.outrider.discovery.ways.LinkWatch;
 import org.bolabaden.outrider.discovery.ways.ListenerProofs;
 import org.bolabaden.outrider.discovery.ways.NodeDoor;
 import org.bolabaden.outrider.discovery.ways.OwnerProofs;
@@ -66,8 +67,37 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                 .filter(door -> edge(door).isPresent() && !(redirects && door.scheme() == EdgeScheme.HTTP));
     }
 
+    /** Where this node sends requests for that entry point: there, or to the node by way of which it reaches it. */
     Optional<URI> edge(NodeDoor door) {
+        return ownEdge(door).flatMap(any -> ownEdge(entered(door)));
+    }
+
+    private Optional<URI> ownEdge(NodeDoor door) {
         return said(door).edge(door.scheme());
+    }
+
+    /** The node by way of which this node reaches that one; empty: it has a direct link, or knows no other way. */
+    Optional<NodeName> detour(NodeName node) {
+        return own().map(said -> said.links().detours().get(node)).filter(offers::containsKey);
+    }
+
+    /** The entry point at which this node's requests for that one arrive first. The hop there is what counts for this node. */
+    private NodeDoor entered(NodeDoor door) {
+        return detour(door.node()).map(way -> new NodeDoor(way, door.scheme())).orElse(door);
+    }
+
+    /** The other nodes, for the watch over the links. */
+    Map<NodeName, LinkWatch.Other> linked() {
+        Map<NodeName, LinkWatch.Other> others = new TreeMap<>();
+        offers.forEach((node, said) -> resolved(Endpoint.of(said.edge()))
+                .filter(any -> !node.equals(self))
+                .ifPresent(edge -> others.put(
+                        node,
+                        new LinkWatch.Other(
+                                edge,
+                                said.facts().map(EdgeFacts::links),
+                                known.through().contains(new NodeDoor(node, EdgeScheme.HTTPS))))));
+        return others;
     }
 
     /** The name of this node's entry point for that scheme; empty text: it has none. */
@@ -96,8 +126,14 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     /** The hop to that entry point. */
     NodeHop to(NodeDoor door) {
         return goesByProxy(door)
-                ? new NodeHop(door.node(), door.scheme(), NodeHop.Way.PROXY, "", false)
-                : new NodeHop(door.node(), door.scheme(), NodeHop.Way.HEADERS, whyNoProxy(door), isBroken(door));
+                ? new NodeHop(door.node(), door.scheme(), NodeHop.Way.PROXY, "", false, detour(door.node()))
+                : new NodeHop(
+                        door.node(),
+                        door.scheme(),
+                        NodeHop.Way.HEADERS,
+                        whyNoProxy(entered(door)),
+                        isBroken(door),
+                        detour(door.node()));
     }
 
     private boolean isBroken(NodeDoor door) {
@@ -109,11 +145,11 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     /** Why a route with these needs may not go to that entry point by headers, with the remedies; empty: it may. */
     Optional<String> whyNotByHeaders(NodeDoor door, HopNeeds needs) {
         if (needs.door() && proof(door).filter(HopProof::door).isEmpty()) {
-            return Optional.of(notAtDoor(door));
+            return Optional.of(notAtDoor(entered(door)));
         }
         return unmet(door, needs)
-                .map(why ->
-                        why + ". It needs the PROXY hop, and " + whyNoProxy(door) + HeaderHopJudge.orHarmless(needs));
+                .map(why -> why + ". It needs the PROXY hop, and " + whyNoProxy(entered(door))
+                        + HeaderHopJudge.orHarmless(needs));
     }
 
     private Optional<String> unmet(NodeDoor door, HopNeeds needs) {
@@ -138,6 +174,13 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     private Optional<String> untrusted(NodeDoor door, EdgeFacts.Door here) {
         if (proof(door).filter(HopProof::asNode).isEmpty()) {
             return Optional.of("it is not proven that " + door.node() + " sees this node under its own address");
+        }
+        NodeDoor first = entered(door);
+        if (!first.equals(door)
+                && !nodes.areAllIn(
+                        settingsOf(first).orElse(EdgeFacts.Door.UNKNOWN).trusted())) {
+            return Optional.of("its requests go by way of " + first.node()
+                    + ", which does not believe that header from the nodes");
         }
         List<String> believed = Stream.concat(
                         said(door).door(door.scheme()).stream().flatMap(there -> there.trusted().stream()),
@@ -212,6 +255,10 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
 
     /** Whether both nodes are set up for the PROXY hop. */
     boolean wantsProxy(NodeDoor door) {
+        return areSetUpForProxy(entered(door));
+    }
+
+    private boolean areSetUpForProxy(NodeDoor door) {
         return carries()
                 && said(door)
                         .door(door.scheme())
@@ -221,12 +268,13 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
 
     /** A proof holds only for the address at which it was made. */
     private Optional<HopProof> proof(NodeDoor door) {
-        return Optional.ofNullable(known.proofs().get(door))
-                .filter(proof -> address(door).equals(Optional.of(proof.address())));
+        NodeDoor first = entered(door);
+        return Optional.ofNullable(known.proofs().get(first))
+                .filter(proof -> address(first).equals(Optional.of(proof.address())));
     }
 
     private Optional<Endpoint> address(NodeDoor door) {
-        return edge(door).map(Endpoint::of).flatMap(this::resolved);
+        return ownEdge(door).map(Endpoint::of).flatMap(this::resolved);
     }
 
     private Optional<Endpoint> resolved(Endpoint named) {
@@ -235,29 +283,38 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                 .map(address -> new Endpoint(HostResolver.text(address), named.port()));
     }
 
-    /** What has to be proven of the other nodes. */
+    /** What has to be proven of the other nodes. A way that is known to be missing is tried anew as soon as it is back. */
     Map<NodeDoor, OwnerProofs.Question> ownerQuestions() {
         Map<NodeDoor, OwnerProofs.Question> questions = new TreeMap<>();
-        doors().forEach(door -> address(door)
-                .ifPresent(address -> questions.put(
-                        door,
-                        new OwnerProofs.Question(
-                                address,
-                                said(door)
-                                        .facts()
-                                        .filter(EdgeFacts::provable)
-                                        .map(facts -> facts.doors().get(door.scheme()))
-                                        .map(Object::toString),
-                                wantsProxy(door),
-                                said(door).facts().filter(EdgeFacts::quiet).isPresent()))));
+        doors().filter(door -> !isMissing(door.node()))
+                .forEach(door -> address(door)
+                        .ifPresent(address -> questions.put(
+                                door,
+                                new OwnerProofs.Question(
+                                        address,
+                                        said(door)
+                                                .facts()
+                                                .filter(EdgeFacts::provable)
+                                                .map(facts -> facts.doors().get(door.scheme()))
+                                                .map(Object::toString),
+                                        areSetUpForProxy(door),
+                                        said(door)
+                                                .facts()
+                                                .filter(EdgeFacts::quiet)
+                                                .isPresent()))));
         return questions;
+    }
+
+    private boolean isMissing(NodeName node) {
+        return detour(node).isPresent()
+                && own().filter(said -> said.links().unreached().contains(node)).isPresent();
     }
 
     /** What has to be proven of this node's own proxies, where the other nodes have these proofs. */
     ListenerProofs.Question listenerQuestion(Endpoint bind, Map<NodeDoor, HopProof> proofs) {
         Map<NodeDoor, List<String>> hosts = new TreeMap<>();
         doors().filter(door -> wantsProxy(door)
-                        && Optional.ofNullable(proofs.get(door))
+                        && Optional.ofNullable(proofs.get(entered(door)))
                                 .filter(HopProof::carries)
                                 .isPresent())
                 .forEach(door -> hosts.put(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.ways.Links;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
 
@@ -42,6 +43,16 @@ public record NodeOffers(
         return Stream.concat(plainEdge.stream(), Stream.of(edge))
                 .filter(url -> scheme.word().equals(url.getScheme()))
                 .findFirst();
+    }
+
+    /** What the node says of its links to the others. */
+    Links links() {
+        return facts.map(EdgeFacts::links).orElse(Links.WHOLE);
+    }
+
+    NodeOffers with(Links links) {
+        return new NodeOffers(
+                edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts.map(known -> known.with(links)));
     }
 
     /** How the entry point for that scheme is set; empty: the node has none, or does not say. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.ways.Links;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.TraefikVersion;
@@ -56,7 +57,8 @@ final class OwnEdgeFacts {
                         .filter(options -> LocalOnlyRules.fault(options).isEmpty())
                         .map(TlsOptions::name)
                         .toList(),
-                doors);
+                doors,
+                Links.WHOLE);
     }
 
     /** The file in which the PROXY hop stands; empty: Outrider drives no HAProxy with such a file. */

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.discovery.ways.Links;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.TraefikVersion;
@@ -106,6 +107,20 @@ final class OwnOffers {
                         || now.settings().traefik().certificateResolver().isPresent()));
     }
 
+    /** What this node tells of its links to the others. */
+    Links links() {
+        return seen.offers().map(NodeOffers::links).orElse(Links.WHOLE);
+    }
+
+    /** Tells these links from now on. */
+    void tell(Links links) {
+        if (!links.equals(links())) {
+            synchronized (this) {
+                publish(new Seen(seen.offers().map(said -> said.with(links)), seen.home(), seen.containers()));
+            }
+        }
+    }
+
     /** Judges the last configuration anew if the nodes' names have other addresses by now. */
     void followNames() {
         if (!resolved.get().equals(judgedBy)) {
@@ -135,7 +150,7 @@ final class OwnOffers {
                         .filter(OfferLimits::canBe)
                         .toList(),
                 settings.readTimeout(),
-                Optional.of(facts));
+                Optional.of(facts.with(links())));
     }
 
     private void publish(Seen next) {

@@ -24,7 +24,7 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
     /** Empty where no owner serves that scheme, or this node has no container and may reach no owner. */
     Optional<RouteLeg> leg() {
         List<NodeName> proxy = others().filter(
-                        node -> hops.goesByProxy(door(node)) && unknown(node).isEmpty())
+                        node -> hops.goesByProxy(door(node)) && barred(node).isEmpty())
                 .toList();
         List<NodeName> headers =
                 others().filter(node -> whyNotByHeaders(node).isEmpty()).toList();
@@ -75,9 +75,20 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
     }
 
     private Optional<String> whyNotByHeaders(NodeName node) {
-        return unknown(node)
+        return barred(node)
                 .or(() -> hops.whyNotByHeaders(
                         door(node), offered(node).orElseThrow().needs()));
+    }
+
+    /** Why neither hop may be used for that owner, with the remedy. */
+    private Optional<String> barred(NodeName node) {
+        return unknown(node)
+                .or(
+                        () -> hops.detour(node)
+                                .filter(shared.apart()::containsKey)
+                                .map(
+                                        way -> "there is no direct link to " + node + ", and " + way
+                                                + " on the way there has another application under this name; remove that one, or mend the link"));
     }
 
     /** What this release does not know of the node's offer, with the remedy. */

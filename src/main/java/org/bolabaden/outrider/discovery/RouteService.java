@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.bolabaden.outrider.discovery.ways.NodeDoor;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.DiscoveredRoute;
@@ -38,7 +39,12 @@ record RouteService(NodeSettings settings, DiscoveryRules rules, HopChoices hops
             if (node.equals(hops.self())
                     || legs.stream().anyMatch(leg -> leg.edges().containsKey(node))) {
                 Backend backend = backend(shared.name(), node, own, wanted);
-                backends.putIfAbsent(backend.id(), backend);
+                // A node on the way to another owner may have a twin itself. Then it is the backend, and passes on what
+                // it cannot serve.
+                backends.merge(
+                        backend.id(),
+                        backend,
+                        (first, other) -> hops.detour(first.node()).isPresent() ? other : first);
             }
         });
         return new Service(
@@ -70,10 +76,11 @@ record RouteService(NodeSettings settings, DiscoveryRules rules, HopChoices hops
                         own.login(),
                         wanted.check()
                                 .filter(check -> own.path().isPresent()
-                                        && takes(own, check.request().path()))),
+                                        && takes(own, check.request().path())),
+                        hops.detour(node).isPresent()),
                 node,
                 here,
-                said.edge(own.mainScheme()).orElse(said.edge()),
+                hops.edge(new NodeDoor(node, own.mainScheme())).orElse(said.edge()),
                 settings.discovery().flatMap(DiscoverySettings::caFile),
                 rules.schedule());
         return Optional.ofNullable(containers.get(own.key()))

@@ -21,6 +21,8 @@ public final class EventNames {
             "certificate_unusable",
             "check_never_passed",
             "command_socket_failed",
+            "detour_begun",
+            "detour_ended",
             "discovery_fault",
             "dns_address_unknown",
             "dns_adopted",

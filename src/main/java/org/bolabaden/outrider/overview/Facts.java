@@ -43,6 +43,7 @@ public record Facts(
      * @param why it does not answer
      * @param deadProxies why each is held for dead, by its name
      * @param planned whether it is drained or in a maintenance window
+     * @param link how this node gets round a missing link to it; empty: the link is there, or no other node reaches it either
      */
     public record OfNode(
             String name,
@@ -50,7 +51,28 @@ public record Facts(
             Instant since,
             String why,
             Map<String, String> deadProxies,
-            boolean planned) {}
+            boolean planned,
+            Optional<MissingLink> link) {
+
+        /** One to which no link is known to be missing. */
+        public OfNode(
+                String name,
+                Contact contact,
+                Instant since,
+                String why,
+                Map<String, String> deadProxies,
+                boolean planned) {
+            this(name, contact, since, why, deadProxies, planned, Optional.empty());
+        }
+    }
+
+    /**
+     * A node that this one does not reach, and a third one does.
+     *
+     * @param way the third node
+     * @param requests whether visitors' requests go by that way; else only the reports of the node's Outrider do
+     */
+    public record MissingLink(String way, boolean requests) {}
 
     /**
      * A service.

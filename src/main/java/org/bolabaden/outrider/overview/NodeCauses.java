@@ -75,6 +75,9 @@ final class NodeCauses {
         }
         List<OfBackend> own = backends.getOrDefault(node.name(), List.of());
         new TreeMap<>(node.deadProxies()).forEach((proxy, why) -> causes.add(deadProxy(node, proxy, why)));
+        if (node.link().isPresent()) {
+            return judgeWithoutLink(node, node.link().get(), own);
+        }
         boolean allDown =
                 own.stream().allMatch(OfBackend::isDown) && own.stream().anyMatch(OfBackend::isTrouble);
         // One backend alone says nothing of its host.
@@ -92,6 +95,20 @@ final class NodeCauses {
         return node.contact() == Contact.SILENT || own.stream().anyMatch(OfBackend::isTrouble)
                 ? Condition.TROUBLE
                 : Condition.WELL;
+    }
+
+    /** The node is alive. Its backends that do not answer at all are explained by the link; the others speak for themselves. */
+    private Condition judgeWithoutLink(OfNode node, Facts.MissingLink link, List<OfBackend> own) {
+        boolean cut = own.stream().anyMatch(backend -> backend.isDown() && backend.silent());
+        if (cut) {
+            failed.add(node.name());
+        }
+        List<String> services = cut ? judged.withDependents(down.getOrDefault(node.name(), Set.of())) : List.of();
+        causes.add(LinkCause.of(words, node, link, services));
+        if (node.contact() == Contact.SILENT) {
+            causes.add(silent(node));
+        }
+        return node.deadProxies().isEmpty() ? Condition.TROUBLE : Condition.DOWN;
     }
 
     private Cause failure(OfNode node, List<OfBackend> own) {

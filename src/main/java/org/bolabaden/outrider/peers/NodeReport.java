@@ -125,7 +125,8 @@ public record NodeReport(
         Map<NodeName, Boolean> sees = new HashMap<>();
         fleet.members().stream()
                 .filter(member -> member.contact() != Peer.Contact.UNKNOWN)
-                .forEach(member -> sees.put(member.node(), member.up()));
+                .forEach(member -> sees.put(
+                        member.node(), member.up() && member.heardOnlyBy().isEmpty()));
         return new NodeReport(
                 node,
                 software,

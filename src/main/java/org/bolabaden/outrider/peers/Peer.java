@@ -18,6 +18,7 @@ import org.bolabaden.outrider.registry.NodeName;
  * @param fault why the last question had no good answer; empty: it had one, or none was asked
  * @param view what it said last, even if that was to an earlier process; empty: nothing yet
  * @param sentToken whether it is sent the token of {@code peers.token_file} itself, as earlier releases want it
+ * @param relay the peer that passes its reports on while it does not answer this node's own questions
  */
 public record Peer(
         NodeName node,
@@ -28,7 +29,8 @@ public record Peer(
         Optional<Instant> heard,
         Optional<String> fault,
         Optional<NodeReport> view,
-        boolean sentToken) {
+        boolean sentToken,
+        Optional<NodeName> relay) {
     // As a backend: one lost packet, or a restart, is no news.
     static final int FALL = 3;
     // A store that was emptied has everybody back within an interval.
@@ -45,7 +47,17 @@ public record Peer(
     }
 
     static Peer first(NodeName node, URI url, Instant now, Optional<NodeReport> remembered) {
-        return new Peer(node, url, Contact.UNKNOWN, now, 0, Optional.empty(), Optional.empty(), remembered, false);
+        return new Peer(
+                node,
+                url,
+                Contact.UNKNOWN,
+                now,
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                remembered,
+                false,
+                Optional.empty());
     }
 
     /** Whether it answers. */
@@ -54,20 +66,62 @@ public record Peer(
     }
 
     Peer at(URI other) {
-        return new Peer(node, other, contact, since, failures, heard, fault, view, sentToken);
+        return new Peer(node, other, contact, since, failures, heard, fault, view, sentToken, relay);
     }
 
     Peer sentToken(boolean itself) {
-        return new Peer(node, url, contact, since, failures, heard, fault, view, itself);
+        return new Peer(node, url, contact, since, failures, heard, fault, view, itself, relay);
     }
 
     Peer answered(Optional<NodeReport> news, Instant now) {
-        Peer heard = new Peer(node, url, contact, since, 0, Optional.of(now), fault, news.or(() -> view), sentToken);
+        Peer heard = new Peer(
+                node,
+                url,
+                contact,
+                since,
+                0,
+                Optional.of(now),
+                fault,
+                news.or(() -> view),
+                sentToken,
+                Optional.empty());
         return heard.become(Contact.UP, now, 0, Optional.empty());
     }
 
+    /** Another peer has passed its report on. That counts only while this node's own questions fail. */
+    Peer relayed(NodeName by, Optional<NodeReport> news, Instant now) {
+        Peer heard = new Peer(
+                node,
+                url,
+                contact,
+                since,
+                failures,
+                Optional.of(now),
+                fault,
+                news.or(() -> view),
+                sentToken,
+                Optional.of(by));
+        return failures == 0 ? this : heard.become(Contact.UP, now, failures, fault);
+    }
+
+    /** The peer that passed its reports on does so no longer. */
+    Peer unrelayed(Instant now) {
+        Peer alone = new Peer(node, url, contact, since, failures, heard, fault, view, sentToken, Optional.empty());
+        return relay.isEmpty() ? this : alone.become(failures >= FALL ? Contact.DOWN : contact, now, failures, fault);
+    }
+
+    /** The peer by way of which it is heard, once it would otherwise count as down. */
+    public Optional<NodeName> heardOnlyBy() {
+        return relay.filter(any -> failures >= FALL);
+    }
+
+    /** Whether its last answer to this node's own question was good. */
+    public boolean answersDirectly() {
+        return up() && failures == 0;
+    }
+
     private Peer become(Contact next, Instant now, int misses, Optional<String> why) {
-        return new Peer(node, url, next, next == contact ? since : now, misses, heard, why, view, sentToken);
+        return new Peer(node, url, next, next == contact ? since : now, misses, heard, why, view, sentToken, relay);
     }
 
     Peer failed(String why, Instant now) {
@@ -85,6 +139,7 @@ public record Peer(
     }
 
     private Peer failed(String why, Instant now, int limit) {
-        return become(failures + 1 >= limit ? Contact.DOWN : contact, now, failures + 1, Optional.of(why));
+        return become(
+                failures + 1 >= limit && relay.isEmpty() ? Contact.DOWN : contact, now, failures + 1, Optional.of(why));
     }
 }

@@ -4,7 +4,11 @@ import io.vertx.core.Vertx;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.names.HostResolver;
 import org.bolabaden.outrider.peers.proof.PeerToken;
 import org.bolabaden.outrider.registry.NodeName;
@@ -22,15 +26,20 @@ public final class PeerExchange implements AutoCloseable {
      */
     public static final String WAIT = "X-Outrider-Wait";
 
+    /** A header of a question: the name of the node whose report is wanted, in place of the asked peer's own. */
+    public static final String ABOUT = "X-Outrider-About";
+
     static final Duration DEADLINE = Duration.ofMillis(1_500);
 
     private final Vertx vertx;
     private final HostResolver names;
     private final PeerStage listener;
     private final PeerToken token;
-    private final Map<NodeName, PeerPolling> lines = new HashMap<>();
+    private final Lines direct = new Lines();
+    // With a client of their own: a peer's one connection may be waiting for its news.
+    private final Lines relayed = new Lines();
+    private Map<NodeName, URI> urls = Map.of();
     private @Nullable Peers settings;
-    private @Nullable PeerClient client;
     private volatile boolean waiting;
 
     /**
@@ -52,39 +61,67 @@ public final class PeerExchange implements AutoCloseable {
      */
     public synchronized void follow(Peers how, Map<NodeName, URI> wanted, boolean news) {
         waiting = news;
-        boolean anew = !how.equals(settings);
-        lines.entrySet().removeIf(entry -> {
-            PeerPolling line = entry.getValue();
-            boolean over = anew || !line.url().equals(wanted.get(entry.getKey()));
-            if (over) {
-                line.close();
-            }
-            return over;
-        });
-        if (anew) {
-            closeClient();
+        if (!how.equals(settings)) {
+            close();
             settings = how;
         }
-        if (!wanted.isEmpty()) {
-            PeerClient open = client == null ? new PeerClient(vertx, names, how, DEADLINE, listener::looked) : client;
-            client = open;
-            wanted.forEach((peer, url) -> lines.computeIfAbsent(
-                    peer, none -> new PeerPolling(vertx, open, listener, peer, url, how, token, () -> waiting)));
-        }
+        urls = wanted;
+        direct.keep(
+                wanted.entrySet().stream()
+                        .map(one -> new PeerLine(one.getKey(), one.getValue(), one.getKey()))
+                        .toList(),
+                how,
+                () -> waiting);
     }
 
-    private void closeClient() {
-        PeerClient open = client;
-        if (open != null) {
-            open.close();
-            client = null;
+    /** Asks for the report of each of those nodes at the peer that stands with it, and for no others. Any thread. */
+    synchronized void askOthers(Map<NodeName, NodeName> relays) {
+        Peers how = settings;
+        if (how != null) {
+            relayed.keep(
+                    relays.entrySet().stream()
+                            .flatMap(one -> Stream.ofNullable(urls.get(one.getValue()))
+                                    .map(url -> new PeerLine(one.getValue(), url, one.getKey())))
+                            .toList(),
+                    how,
+                    () -> false);
         }
     }
 
     @Override
     public synchronized void close() {
-        lines.values().forEach(PeerPolling::close);
-        lines.clear();
-        closeClient();
+        urls = Map.of();
+        direct.close();
+        relayed.close();
+    }
+
+    /** Lines that share one client. */
+    private final class Lines {
+        private final Map<PeerLine, PeerPolling> open = new HashMap<>();
+        private @Nullable PeerClient client;
+
+        void keep(List<PeerLine> wanted, Peers how, BooleanSupplier waits) {
+            Set<PeerLine> kept = Set.copyOf(wanted);
+            open.entrySet().stream()
+                    .filter(one -> !kept.contains(one.getKey()))
+                    .forEach(one -> one.getValue().close());
+            open.keySet().retainAll(kept);
+            if (!wanted.isEmpty()) {
+                PeerClient shared =
+                        client == null ? new PeerClient(vertx, names, how, DEADLINE, listener::looked) : client;
+                client = shared;
+                wanted.forEach(line -> open.computeIfAbsent(
+                        line, none -> new PeerPolling(vertx, shared, listener, line, how, token, waits)));
+            }
+        }
+
+        void close() {
+            open.values().forEach(PeerPolling::close);
+            open.clear();
+            if (client != null) {
+                client.close();
+                client = null;
+            }
+        }
     }
 }

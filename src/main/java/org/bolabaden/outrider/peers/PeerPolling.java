@@ -38,6 +38,7 @@ final class PeerPolling implements AutoCloseable {
     private final Vertx vertx;
     private final PeerClient client;
     private final PeerStage listener;
+    private final PeerLine line;
     private final NodeName peer;
     private final URI url;
     private final NodeSettings.Peers how;
@@ -67,25 +68,20 @@ final class PeerPolling implements AutoCloseable {
             Vertx vertx,
             PeerClient client,
             PeerStage listener,
-            NodeName peer,
-            URI url,
+            PeerLine line,
             NodeSettings.Peers how,
             PeerToken token,
             BooleanSupplier waiting) {
         this.vertx = vertx;
         this.client = client;
         this.listener = listener;
-        this.peer = peer;
-        this.url = url;
+        this.line = line;
+        this.peer = line.asked();
+        this.url = line.url();
         this.how = how;
         this.token = token;
         this.waiting = waiting;
         vertx.getOrCreateContext().runOnContext(begin -> ask());
-    }
-
-    /** Where it is asked. */
-    URI url() {
-        return url;
     }
 
     @Override
@@ -99,6 +95,9 @@ final class PeerPolling implements AutoCloseable {
             Duration patience = pace.patience(tag.isPresent());
             Map<String, String> headers = new HashMap<>();
             tag.ifPresent(known -> headers.put("If-None-Match", known));
+            if (line.isRelayed()) {
+                headers.put(PeerExchange.ABOUT, line.about().value());
+            }
             if (patience.isPositive()) {
                 headers.put(PeerExchange.WAIT, Long.toString(patience.toMillis()));
             }
@@ -141,7 +140,7 @@ final class PeerPolling implements AutoCloseable {
         }
         PeerClient.Answer answer = heard.answer();
         if (answer.status() == NOT_MODIFIED && tag.isPresent() && tag.equals(answer.tag())) {
-            listener.answered(peer, Optional.empty(), heard.byToken());
+            answered(Optional.empty(), heard.byToken());
             return Outcome.SAME;
         }
         return answer.status() == OK
@@ -163,23 +162,35 @@ final class PeerPolling implements AutoCloseable {
     private Outcome understand(PeerClient.Answer answer, boolean byToken) {
         try {
             NodeReport view = NodeReportJson.read(answer.body().getBytes());
-            if (!view.node().couldBe(peer)) {
+            if (!view.node().couldBe(line.about())) {
                 return fail(
                         "it is the sidecar of " + view.node() + ", expected that of " + peer + ": look at peers.list");
             }
             tag = answer.tag();
             Outcome outcome = view.offers().equals(offers) ? Outcome.SAME : Outcome.NEWS;
             offers = view.offers();
-            listener.answered(peer, Optional.of(view.of(peer)), byToken);
+            answered(Optional.of(view.of(line.about())), byToken);
             return outcome;
         } catch (IllegalArgumentException foreign) {
             return fail(String.valueOf(foreign.getMessage()));
         }
     }
 
+    private void answered(Optional<NodeReport> news, boolean byToken) {
+        if (line.isRelayed()) {
+            listener.relayed(line.about(), peer, news);
+        } else {
+            listener.answered(peer, news, byToken);
+        }
+    }
+
     private Outcome fail(String why) {
         tag = Optional.empty();
-        listener.failed(peer, url + ": " + why);
+        if (line.isRelayed()) {
+            listener.unrelayed(line.about());
+        } else {
+            listener.failed(peer, url + ": " + why);
+        }
         return Outcome.FAILED;
     }
 

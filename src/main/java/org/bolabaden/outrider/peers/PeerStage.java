@@ -146,6 +146,16 @@ public final class PeerStage implements Stage {
         change(now -> now.failed(peer, why, clock.instant()));
     }
 
+    /** A peer has passed on the report of one that does not answer this node; empty: it is the same as before. */
+    void relayed(NodeName peer, NodeName by, Optional<NodeReport> news) {
+        change(now -> now.relayed(peer, by, news, clock.instant()));
+    }
+
+    /** The report of that peer could not be had from another one. */
+    void unrelayed(NodeName peer) {
+        change(now -> now.unrelayed(peer, clock.instant()));
+    }
+
     /** The certificates that peers are asked with were exchanged, or cannot be used. */
     void looked(ReloadingTlsFiles.Look look) {
         CertificateEvents.of("peers", look).ifPresent(events::emit);
@@ -159,8 +169,9 @@ public final class PeerStage implements Stage {
     private void change(UnaryOperator<Peers> step) {
         synchronized (changing) {
             Peers before = fleet;
-            Peers after = step.apply(before);
+            Peers after = step.apply(before).withoutLostRelays(clock.instant());
             fleet = after;
+            exchange.askOthers(after.relays());
             PeerEvents.between(before, after, drains.get(), clock.instant()).forEach(events::emit);
             store.changed(before, after);
             if (!before.made().equals(after.made()) || !before.revoked().equals(after.revoked())) {

@@ -119,6 +119,51 @@ public final class Peers implements DrainSource {
         return changed(node, member -> member.failed(why, now));
     }
 
+    /** The same after {@code by} has passed on the report of that one; empty: as before. */
+    Peers relayed(NodeName node, NodeName by, Optional<NodeReport> news, Instant now) {
+        return changed(node, member -> member.relayed(by, news, now));
+    }
+
+    /** The same, in which a peer that is no way to another any more does not keep that one up. */
+    Peers withoutLostRelays(Instant now) {
+        Peers next = this;
+        for (Peer member : members.values()) {
+            if (member.relay().filter(by -> !waysTo(member).contains(by)).isPresent()) {
+                next = next.unrelayed(member.node(), now);
+            }
+        }
+        return next;
+    }
+
+    /** The same after the report of that one could not be had from another peer. */
+    Peers unrelayed(NodeName node, Instant now) {
+        return changed(node, member -> member.unrelayed(now));
+    }
+
+    /** For each peer that does not answer, the peer to ask for its report. Those that say they reach it take turns until one has it. */
+    Map<NodeName, NodeName> relays() {
+        Map<NodeName, NodeName> relays = new LinkedHashMap<>();
+        for (Peer member : members.values()) {
+            List<NodeName> ways = shared || member.failures() == 0 ? List.of() : waysTo(member);
+            if (!ways.isEmpty()) {
+                relays.put(member.node(), member.relay().orElse(ways.get(member.failures() % ways.size())));
+            }
+        }
+        return relays;
+    }
+
+    private List<NodeName> waysTo(Peer member) {
+        return members.values().stream()
+                .filter(other -> !other.node().equals(member.node())
+                        && other.up()
+                        && other.relay().isEmpty())
+                .filter(other -> other.view()
+                        .filter(view -> Boolean.TRUE.equals(view.sees().get(member.node())))
+                        .isPresent())
+                .map(Peer::node)
+                .toList();
+    }
+
     private Peers changed(NodeName node, UnaryOperator<Peer> change) {
         Peer before = members.get(node);
         if (before == null) {

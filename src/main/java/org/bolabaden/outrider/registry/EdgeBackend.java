@@ -28,6 +28,7 @@ public final class EdgeBackend {
      * @param terms what the service asks of requests that come from other nodes
      * @param login whether an answer may come from a login
      * @param check what services.yaml asks of it; empty: nothing
+     * @param detour whether the Traefik that is asked is a third node's, which has to pass the request on to the owner
      */
     public record Asked(
             ServiceName service,
@@ -35,11 +36,12 @@ public final class EdgeBackend {
             Optional<String> path,
             AddressTerms terms,
             boolean login,
-            Optional<Check.Http> check) {
+            Optional<Check.Http> check,
+            boolean detour) {
 
         private Map<String, String> headers() {
             Map<String, String> headers = new LinkedHashMap<>();
-            headers.put(Hops.HEADER, Hops.LAST);
+            headers.put(Hops.HEADER, detour ? Hops.FIRST : Hops.LAST);
             headers.put(Hops.FOR, host);
             if (terms.matter()) {
                 headers.put(Hops.LIST, terms.forwarded() ? Hops.OF_NODE : terms.ticket());

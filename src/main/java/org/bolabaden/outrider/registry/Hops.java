@@ -23,6 +23,9 @@ public final class Hops {
     /** The status for a request that has made all its hops, at a node without a container for it. */
     public static final int ABSENT = 418;
 
+    /** The count of the first hop. */
+    public static final String FIRST = "1";
+
     /** The count of the last hop. A check sends it, and so asks one node alone. */
     public static final String LAST = "2";
 

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.registry.RouteLeg;
 @RegisterForReflection
 public record HopRules(
         String rule, List<String> hosts, AddressTerms terms, Optional<RouteLeg.Guard> guard, List<String> peers) {
-    static final String ONCE = header(Hops.HEADER, "1");
+    static final String ONCE = header(Hops.HEADER, Hops.FIRST);
     static final String TWICE = header(Hops.HEADER, Hops.LAST);
     private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
 

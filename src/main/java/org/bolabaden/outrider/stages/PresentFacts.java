@@ -147,15 +147,27 @@ final class PresentFacts {
                                 .filter(any -> peer.up())
                                 .map(NodeReport::deadProxies)
                                 .orElse(Map.of()),
-                        away))
+                        away,
+                        link(peer)))
                 .orElseGet(() -> new Facts.OfNode(name.value(), Facts.Contact.NONE, now, "", Map.of(), away));
+    }
+
+    /** A detour by a node that is silent itself rests on an old report, and proves nothing. */
+    private Optional<Facts.MissingLink> link(Peer peer) {
+        return stages.discovery()
+                .detour(peer.node())
+                .filter(way -> stages.peers().fleet().of(way).filter(Peer::up).isPresent())
+                .map(way -> new Facts.MissingLink(way.value(), true))
+                .or(() -> peer.heardOnlyBy().map(way -> new Facts.MissingLink(way.value(), false)));
     }
 
     private static Facts.Contact contact(Peer peer) {
         if (peer.contact() == Peer.Contact.DOWN) {
             return Facts.Contact.SILENT;
         }
-        return peer.up() && peer.failures() == 0 ? Facts.Contact.ANSWERS : Facts.Contact.DOUBTFUL;
+        return peer.answersDirectly() || peer.heardOnlyBy().isPresent()
+                ? Facts.Contact.ANSWERS
+                : Facts.Contact.DOUBTFUL;
     }
 
     private Facts.OfService service(ServicePlan one, Proxies.Served served) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
+import org.bolabaden.outrider.discovery.ways.Links;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
 import org.bolabaden.outrider.registry.NodeName;
@@ -85,7 +86,8 @@ final class Offers {
         return with(
                 said,
                 said.home(),
-                Optional.of(new EdgeFacts(true, true, carries, List.of(), List.of(), Map.of(EdgeScheme.HTTPS, door))));
+                Optional.of(new EdgeFacts(
+                        true, true, carries, List.of(), List.of(), Map.of(EdgeScheme.HTTPS, door), Links.WHOLE)));
     }
 
     /** An entry point that takes the PROXY protocol from these ranges. */

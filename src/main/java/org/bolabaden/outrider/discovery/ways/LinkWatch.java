@@ -1,0 +1,133 @@
+package org.bolabaden.outrider.discovery.ways;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.NodeName;
+
+/** Connects to the other nodes' edges again and again, and finds the links that are missing. It never blocks. */
+public final class LinkWatch implements AutoCloseable {
+    private static final Duration USUALLY = Duration.ofSeconds(1);
+    private static final Duration QUICKLY = Duration.ofMillis(500);
+    // A turn that comes a little early must not put the next connection off by a whole turn.
+    private static final Duration LEEWAY = Duration.ofMillis(50);
+    // In a larger fleet the connections are further apart, so that a node makes no more than this many in a second.
+    private static final int NODES_A_SECOND = 10;
+
+    private final Map<NodeName, Watched> watched = new TreeMap<>();
+    private Links links;
+
+    /**
+     * Another node.
+     *
+     * @param edge the IP address and port of its edge
+     * @param links what it says of its own links; empty: it runs a release that does not say, and is no way to others
+     * @param carries whether it takes the PROXY hop from this node, which makes it the better way
+     */
+    public record Other(Endpoint edge, Optional<Links> links, boolean carries) {}
+
+    private static final class Watched {
+        final Deque<LinkKnock> open = new ArrayDeque<>();
+        LinkState state;
+        long knocked = System.nanoTime();
+
+        Watched(LinkState state) {
+            this.state = state;
+        }
+    }
+
+    /** Begins with what an earlier process knew. */
+    public LinkWatch(Links known) {
+        this.links = known;
+    }
+
+    /** Takes the outcome of earlier connections, begins those that are due, and returns what is known now. */
+    public synchronized Links look(Map<NodeName, Other> others) {
+        // With one other node there is no third to go by.
+        Map<NodeName, Other> wanted = others.size() > 1 ? others : Map.of();
+        Set.copyOf(watched.keySet()).stream()
+                .filter(node -> !wanted.containsKey(node))
+                .forEach(this::forget);
+        wanted.forEach((node, other) -> {
+            Watched one = watched.computeIfAbsent(node, first -> new Watched(LinkState.of(node, links)));
+            collect(node, one, wanted);
+            knock(one, other.edge(), Math.ceilDiv(wanted.size(), NODES_A_SECOND));
+        });
+        links = summary();
+        return links;
+    }
+
+    /** The time until the next look. */
+    public synchronized Duration pause() {
+        return watched.values().stream().anyMatch(one -> one.state.isUnsettled()) ? QUICKLY : USUALLY;
+    }
+
+    private void collect(NodeName node, Watched one, Map<NodeName, Other> others) {
+        while (!one.open.isEmpty()) {
+            Optional<Boolean> connected = one.open.getFirst().outcome();
+            if (connected.isEmpty()) {
+                return;
+            }
+            one.open.removeFirst().close();
+            boolean needsWays = !connected.get() || one.state.detour().isPresent();
+            one.state = one.state.after(connected.get(), needsWays ? ways(node, others) : List.of());
+        }
+    }
+
+    private List<NodeName> ways(NodeName to, Map<NodeName, Other> others) {
+        return others.entrySet().stream()
+                .filter(way -> !way.getKey().equals(to) && links.reachesDirectly(way.getKey()))
+                .filter(way -> way.getValue()
+                        .links()
+                        .filter(said -> said.reachesDirectly(to))
+                        .isPresent())
+                .sorted(Comparator.comparing((Map.Entry<NodeName, Other> way) ->
+                                !way.getValue().carries())
+                        .thenComparing(Map.Entry::getKey))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static void knock(Watched one, Endpoint edge, int slower) {
+        Duration pause = (one.state.isUnsettled() ? QUICKLY : USUALLY).multipliedBy(slower);
+        if (System.nanoTime() - one.knocked >= pause.minus(LEEWAY).toNanos()) {
+            one.knocked = System.nanoTime();
+            try {
+                one.open.add(new LinkKnock(edge));
+            } catch (IOException noSocket) {
+                // The link stays as it is known. The checks report the lack of descriptors.
+            }
+        }
+    }
+
+    private Links summary() {
+        Set<NodeName> unreached = new HashSet<>();
+        Map<NodeName, NodeName> detours = new HashMap<>();
+        watched.forEach((node, one) -> {
+            if (one.state.isUnreached()) {
+                unreached.add(node);
+            }
+            one.state.detour().ifPresent(way -> detours.put(node, way));
+        });
+        return new Links(unreached, detours);
+    }
+
+    private void forget(NodeName node) {
+        Optional.ofNullable(watched.remove(node)).ifPresent(one -> one.open.forEach(LinkKnock::close));
+    }
+
+    @Override
+    public synchronized void close() {
+        Set.copyOf(watched.keySet()).forEach(this::forget);
+    }
+}

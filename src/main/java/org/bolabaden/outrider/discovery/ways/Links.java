@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.discovery.ways;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.bolabaden.outrider.registry.NodeName;
+
+/**
+ * What a node tells its peers of its links to the other nodes' edges. Immutable.
+ *
+ * @param unreached the nodes whose edge takes no connection from it
+ * @param detours the nodes that it reaches by way of a third one, each with that third node
+ */
+public record Links(Set<NodeName> unreached, Map<NodeName, NodeName> detours) {
+
+    /** Of a node that reaches all others. */
+    public static final Links WHOLE = new Links(Set.of(), Map.of());
+
+    public Links {
+        unreached = Collections.unmodifiableSet(new TreeSet<>(unreached));
+        detours = Collections.unmodifiableMap(new TreeMap<>(detours));
+    }
+
+    /** Whether the node passes requests straight to that one. Only then may others use it as a way, so a detour has one node. */
+    public boolean reachesDirectly(NodeName node) {
+        return !unreached.contains(node) && !detours.containsKey(node);
+    }
+}
