@@ -34,8 +34,8 @@ http {{
 """
 
 
-class Node:
-    """A Traefik and an Outrider. All but BY_HEADERS have a HAProxy, and OWNER and TWIN have a container."""
+class Host:
+    """A host of the network with its directory, on which programs are started."""
 
     def __init__(self, stack: contextlib.ExitStack, lan: Lan, scratch: str, name: str) -> None:
         self._stack, self._lan, self._scratch, self.name = stack, lan, scratch, name
@@ -44,7 +44,6 @@ class Node:
         # Short: a UNIX socket's path has at most 107 bytes.
         self._sockets = stack.enter_context(tempfile.TemporaryDirectory(prefix="ob"))
         self.haproxy = haproxy.Runtime(f"{self._sockets}/s")
-        self._container: subprocess.Popen
         os.makedirs(f"{self._directory}/dynamic")
 
     def _write(self, name: str, content: str | dict[str, Any]) -> str:
@@ -57,6 +56,30 @@ class Node:
     def _start(self, log: str, command: list[str], env: dict[str, str] | None = None) -> subprocess.Popen:
         return self._stack.enter_context(running(self._lan.on(self.name, *command), f"{self._directory}/{log}.log", env))
 
+    def _write_certificate(self) -> None:
+        certificate = {"certFile": f"{self._scratch}/nodes.pem", "keyFile": f"{self._scratch}/nodes.key"}
+        self._write("dynamic/tls.yaml", {"tls": {"stores": {"default": {"defaultCertificate": certificate}}}})
+
+    def start_haproxy(self) -> None:
+        path = f"{self._directory}/haproxy.cfg"
+        await_that(f"{self.name} renders HAProxy's file", lambda: os.path.exists(path), PATIENCE)
+        # OpenSSL's own defaults, as in HAProxy's image. A machine whose openssl.cnf puts P-384 first makes each handshake three times as dear.
+        self._start("haproxy", ["haproxy", "-W", "-db", "-S", f"{self._sockets}/m", "-f", path], {"OPENSSL_CONF": os.devnull})
+
+    def _get(self, port: int, path: str) -> Any:
+        with contextlib.closing(http.client.HTTPConnection(self.address, port, timeout=10)) as connection:
+            try:
+                connection.request("GET", path)
+            except ConnectionRefusedError:
+                return {}
+            return json.load(connection.getresponse())
+
+
+class Node(Host):
+    """A Traefik and an Outrider. All but BY_HEADERS have a HAProxy, and OWNER and TWIN have a container."""
+
+    _container: subprocess.Popen
+
     def start_container(self) -> None:
         path = self._write("nginx.conf", CONTAINER.format(dir=self._directory, port=CONTAINER_PORT))
         self._container = self._start("nginx", ["nginx", "-c", path, "-p", self._directory])
@@ -66,8 +89,7 @@ class Node:
 
     def start_traefik(self, hosts: list[str]) -> None:
         """With a router to its container for each of the hosts."""
-        certificate = {"certFile": f"{self._scratch}/nodes.pem", "keyFile": f"{self._scratch}/nodes.key"}
-        self._write("dynamic/tls.yaml", {"tls": {"stores": {"default": {"defaultCertificate": certificate}}}})
+        self._write_certificate()
         for host in hosts:
             name = host.partition(".")[0]
             router = {"rule": f"Host(`{host}`)", "entryPoints": ["websecure"], "tls": {}, "service": name}
@@ -106,12 +128,6 @@ class Node:
         self.write_services()
         self._start("outrider", outrider.command(artefact) + ["run", "--config", self._directory], outrider.environment(artefact))
 
-    def start_haproxy(self) -> None:
-        path = f"{self._directory}/haproxy.cfg"
-        await_that(f"{self.name} renders HAProxy's file", lambda: os.path.exists(path), PATIENCE)
-        # OpenSSL's own defaults, as in HAProxy's image. A machine whose openssl.cnf puts P-384 first makes each handshake three times as dear.
-        self._start("haproxy", ["haproxy", "-W", "-db", "-S", f"{self._sockets}/m", "-f", path], {"OPENSSL_CONF": os.devnull})
-
     def ways(self) -> set[str]:
         """How this node reaches OWNER and TWIN, as its Outrider says."""
         hops = self._get(9180, "/api/v1/discovered").get("hops", [])
@@ -126,20 +142,17 @@ class Node:
         """Whether HAProxy sends visitors of the host to that address."""
         return any(host in server.backend and server.address == address and server.in_rotation for server in self.haproxy.servers())
 
-    def _get(self, port: int, path: str) -> Any:
-        with contextlib.closing(http.client.HTTPConnection(self.address, port, timeout=10)) as connection:
-            try:
-                connection.request("GET", path)
-            except ConnectionRefusedError:
-                return {}
-            return json.load(connection.getresponse())
+
+def certify(scratch: str) -> None:
+    """Makes the certificate of all nodes."""
+    request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=nodes -addext subjectAltName=DNS:*.example.org"
+    subprocess.run(["openssl", *request.split(), "-keyout", "nodes.key", "-out", "nodes.pem"], cwd=scratch, check=True, capture_output=True)
 
 
 @contextlib.contextmanager
 def fleet(lan: Lan, scratch: str, artefact: str) -> Iterator[dict[str, Node]]:
     """The running nodes by name, once each hop goes the way that it is meant to."""
-    request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=nodes -addext subjectAltName=DNS:*.example.org"
-    subprocess.run(["openssl", *request.split(), "-keyout", "nodes.key", "-out", "nodes.pem"], cwd=scratch, check=True, capture_output=True)
+    certify(scratch)
     with contextlib.ExitStack() as stack:
         nodes = {name: Node(stack, lan, scratch, name) for name in NODES}
         for name, node in nodes.items():

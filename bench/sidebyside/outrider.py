@@ -10,7 +10,7 @@ from .farm import Group
 from .processes import await_that, free_port, running
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-NATIVE = os.path.join(ROOT, "target", "outrider")
+NATIVE = os.environ.get("OUTRIDER_NATIVE") or os.path.join(ROOT, "target", "outrider")
 LAUNCHER = os.path.join(ROOT, "outrider")
 THRESHOLDS = "consecutive_failures: 3, recovery: 2"
 
@@ -108,10 +108,10 @@ def _section(kind: str, groups: list[Group], expect: str | None) -> str:
 
 
 @contextlib.contextmanager
-def outrider(artefact: str, directory: str, groups: list[Group], socket: str | None = None, **times: str):
+def outrider(artefact: str, directory: str, groups: list[Group], socket: str | None = None, options: tuple[str, ...] = (), **times: str):
     """A running Outrider: its process and its HTTP interface."""
     port = write_configuration(directory, groups, socket, **times)
-    arguments = command(artefact) + ["run", "--config", directory]
+    arguments = command(artefact) + [*options, "run", "--config", directory]
     with running(arguments, os.path.join(directory, "outrider.log"), environment(artefact)) as process:
         api = Api(port)
         await_that(f"Outrider ({artefact}) answers", lambda: _answers(api), 60, process)

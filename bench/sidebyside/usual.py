@@ -1,0 +1,90 @@
+"""The usual node: what Outrider costs, and what it asks of Traefik and the applications, while no visitor comes."""
+
+import contextlib
+import glob
+import os
+import re
+import time
+from collections import Counter
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from . import figures, network
+from .processes import cpu_seconds, rss_mib
+from .usualfleet import CONTAINERS, NODES, PROMETHEUS, UsualNode, fleet
+
+SCRAPE_INTERVAL = 15
+HOW = (
+    f"Three nodes in network namespaces, each with a Traefik, a HAProxy, a Redis, a Sentinel and an Outrider. They have {CONTAINERS} containers, "
+    "ten of them twins and one in five behind a login server. Files of Traefik stand in for the labels, and an nginx with an address for each "
+    "container for the applications. Outrider reads Traefik's API through its own router and reads Traefik's metrics; it has a token for its peers, "
+    f"and is scraped every {SCRAPE_INTERVAL} s. No visitor comes. Memory is the mean and the most of one sample a second."
+)
+
+
+@dataclass(frozen=True)
+class _Reading:
+    cpu: float
+    threads: Counter[str]
+    logged: int
+    asked: int
+
+    @staticmethod
+    def of(node: UsualNode) -> "_Reading":
+        return _Reading(cpu_seconds(node.outrider.pid), _threads(node.outrider.pid), _lines(node.access_log), _lines(node.applications_log))
+
+
+def _lines(path: str) -> int:
+    with open(path, "rb") as file:
+        return sum(1 for _ in file)
+
+
+def _threads(pid: int) -> Counter[str]:
+    """Seconds on a processor, by the threads' names without their numbers."""
+    seconds: Counter[str] = Counter()
+    for task in glob.glob(f"/proc/{pid}/task/*"):
+        with contextlib.suppress(OSError), open(f"{task}/comm") as name, open(f"{task}/schedstat") as times:
+            seconds[re.sub(r"-?\d+$", "", name.read().strip())] += int(times.read().split()[0]) / 1e9
+    return seconds
+
+
+def measure(scratch: str, artefact: str, warm_up: int, window: int, say: Callable[[str], None]) -> str:
+    if not network.available(lossy=False):
+        return "Left out: it takes root and ip to make network namespaces.\n"
+    directory = os.path.join(scratch, "usual")
+    os.makedirs(directory)
+    say(f"usual node, {artefact}: three nodes start")
+    with network.Lan(*NODES, PROMETHEUS) as lan, lan.entered(PROMETHEUS), fleet(lan, directory, artefact) as nodes:
+        say(f"usual node: {warm_up} s of warm-up, then {window} s")
+        _idle(nodes, warm_up)
+        began, before = time.monotonic(), [_Reading.of(node) for node in nodes]
+        memory = _idle(nodes, window)
+        seconds, after = time.monotonic() - began, [_Reading.of(node) for node in nodes]
+        rows = [_row(*columns, seconds) for columns in zip(nodes, before, after, memory)]
+    head = [f"idle for {window} s", "access log, requests a second", "requests at applications and login", "of a core", "RSS, MiB", "backends up"]
+    busiest = (after[0].threads - before[0].threads).most_common(8)
+    threads = [[name, f"{100 * used / seconds:.2f} %"] for name, used in busiest]
+    return figures.table(head, rows) + "\n" + figures.table([f"threads of {NODES[0]}", "of a core"], threads)
+
+
+def _idle(nodes: list[UsualNode], seconds: int) -> list[list[float]]:
+    """Scrapes as Prometheus does, and returns the samples of each node's memory."""
+    memory: list[list[float]] = [[] for _ in nodes]
+    for second in range(seconds):
+        for node, samples in zip(nodes, memory):
+            if second % SCRAPE_INTERVAL == 0:
+                node.scrape()
+            samples.append(rss_mib(node.outrider.pid))
+        time.sleep(1)
+    return memory
+
+
+def _row(node: UsualNode, before: _Reading, after: _Reading, memory: list[float], seconds: float) -> list[str]:
+    return [
+        node.name,
+        f"{(after.logged - before.logged) / seconds:.2f}",
+        str(after.asked - before.asked),
+        f"{100 * (after.cpu - before.cpu) / seconds:.2f} %",
+        f"{sum(memory) / len(memory):.0f} / {max(memory):.0f}",
+        "{} of {}".format(*node.backends_up()),
+    ]
