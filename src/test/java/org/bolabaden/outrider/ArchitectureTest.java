@@ -57,6 +57,7 @@ class ArchitectureTest {
         map.put("health", imports("probe registry observe"));
         map.put("sentinel", imports("files redis secret tls names registry observe"));
         map.put("drain", imports("files registry observe"));
+        map.put("watch", imports("discovery health probe registry observe"));
         map.put("discovery", imports("files http names traefik registry observe"));
         map.put("docker", imports("files http traefik process registry observe"));
         map.put("certificates", imports("files secret tls registry observe"));
@@ -89,7 +90,7 @@ class ArchitectureTest {
                 "sidecar",
                 imports(
                         "outliers api stages statuspage history otlp docker files systemd notify discovery distribution traefik haproxy render plan dns"
-                                + " peers drain sentinel health probe process registry observe"));
+                                + " peers drain sentinel watch health probe process registry observe"));
         map.put(
                 "cli",
                 imports(

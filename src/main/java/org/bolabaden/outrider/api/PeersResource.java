@@ -102,6 +102,6 @@ public class PeersResource {
     }
 
     private static String tag(byte[] bytes, NodeReport view) {
-        return WaitingPeers.tag(UUID.nameUUIDFromBytes(bytes).toString(), view.offers());
+        return WaitingPeers.tag(UUID.nameUUIDFromBytes(bytes).toString(), view);
     }
 }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.bolabaden.outrider.discovery.DiscoveryStage;
 import org.bolabaden.outrider.discovery.NodeOffers;
+import org.bolabaden.outrider.peers.NodeReport;
 import org.bolabaden.outrider.peers.PeerExchange;
 import org.bolabaden.outrider.stages.Stages;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ class WaitingPeers {
         Waiting one = new Waiting(vertx.getOrCreateContext(), next);
         waiting.add(one);
         // After it is among them: news that come right now are told to it.
-        if (knows(request.getHeader("If-None-Match"), discovery.own())) {
+        if (knows(request.getHeader("If-None-Match"), discovery.own(), discovery.vouched())) {
             vertx.setTimer(millis, over -> goOn(one));
         } else {
             goOn(one);
@@ -64,16 +65,16 @@ class WaitingPeers {
                 .orElse(0L);
     }
 
-    /** The tag of an answer that has those offers, whatever else it says. */
-    static String tag(String content, Optional<NodeOffers> offers) {
-        return '"' + content + end(offers);
+    /** The tag of an answer that has those offers and vouches for those routes, whatever else it says. */
+    static String tag(String content, NodeReport view) {
+        return '"' + content + end(view.offers(), view.vouched());
     }
 
-    private static boolean knows(@Nullable String tag, Optional<NodeOffers> offers) {
-        return tag != null && tag.endsWith(end(offers));
+    private static boolean knows(@Nullable String tag, Optional<NodeOffers> offers, Set<String> vouched) {
+        return tag != null && tag.endsWith(end(offers, vouched));
     }
 
-    private static String end(Optional<NodeOffers> offers) {
-        return "-" + Integer.toHexString(offers.hashCode()) + '"';
+    private static String end(Optional<NodeOffers> offers, Set<String> vouched) {
+        return "-" + Integer.toHexString(31 * offers.hashCode() + vouched.hashCode()) + '"';
     }
 }

@@ -60,6 +60,10 @@ public final class DiscoveryStage implements Stage {
     private volatile Optional<String> authoritiesFault = Optional.empty();
     private volatile EdgeCheckPace pace = new EdgeCheckPace(Map.of());
     private volatile Map<NodeName, NodeOffers> offersByNode;
+    private volatile List<WatchedBackend> watched = List.of();
+    private volatile Runnable watcher = () -> {};
+    private volatile Set<String> vouched = Set.of();
+
     // Of the worker.
     private final LinkWatch links;
     private Map<NodeName, NodeOffers> written;
@@ -184,7 +188,29 @@ public final class DiscoveryStage implements Stage {
                 next.shared().routes(),
                 now.registry().discovery(),
                 now.registry().nameOf(now.settings().node()));
+        watched = WatchedBackend.all(next.shared(), known.containers());
         return next;
+    }
+
+    /** The containers for which no check is written. */
+    public List<WatchedBackend> watched() {
+        return watched;
+    }
+
+    /** Has that run whenever {@link #watched} may have changed; to be called before the start. */
+    public void onWatched(Runnable told) {
+        watcher = told;
+    }
+
+    /** The keys of this node's routes whose containers it vouches for to the others. */
+    public Set<String> vouched() {
+        return vouched;
+    }
+
+    /** Tells the others at once. Never blocks. */
+    public void vouch(Set<String> routes) {
+        vouched = routes;
+        news.run();
     }
 
     /** Something was heard from a peer. Never blocks; any thread. */
@@ -263,6 +289,7 @@ public final class DiscoveryStage implements Stage {
             // Before the file: Traefik asks for a certificate as soon as it has a name.
             shareChallenges(now.settings());
             boolean other = remerge(now);
+            watcher.run();
             // The first files wait for the nodes, and only a new plan ends that wait.
             boolean lastAnswered = awaiting && !awaitsNodes();
             awaiting &= !lastAnswered;

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.discovery;
 
-import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +30,7 @@ final class OfferCollector {
     private final Map<String, OfferedRoute> offered = new LinkedHashMap<>();
     private final List<AtHome> home = new ArrayList<>();
     private final Set<String> closed = new TreeSet<>();
-    private final Map<String, URI> containers = new HashMap<>();
+    private final Map<String, OwnContainer> containers = new HashMap<>();
 
     OfferCollector(LocalOnlyRules local, EntryPoints names, List<DoorRouters> doors, Instant now) {
         this.local = local;
@@ -168,9 +167,7 @@ final class OfferCollector {
                 now,
                 Optional.empty());
         offered.merge(host + " " + route.rule(), route, OfferCollector::both);
-        target.firstServer()
-                .filter(any -> route.login())
-                .ifPresent(container -> containers.put(route.key(), container));
+        containers.put(route.key(), OwnContainer.of(passages));
     }
 
     /** An entry point that redirects to HTTPS does so for the visitors of other nodes too. */

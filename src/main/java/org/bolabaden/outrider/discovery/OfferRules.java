@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.discovery;
 
-import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +27,14 @@ record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
      * @param offered by host and router
      * @param home the other routers
      * @param closed hosts that no other node may answer for
-     * @param containers behind a login, by the keys of their routes
+     * @param containers what is behind the routes, by the keys of their routes
      * @param widePriorities those of the routers for visitors that take hosts which they do not name
      */
     record Judged(
             List<OfferedRoute> offered,
             List<AtHome> home,
             Set<String> closed,
-            Map<String, URI> containers,
+            Map<String, OwnContainer> containers,
             List<Integer> widePriorities) {
 
         /** The keys of the routes that work here, and are for this node alone. */

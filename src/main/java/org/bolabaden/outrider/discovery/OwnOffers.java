@@ -34,9 +34,9 @@ final class OwnOffers {
      *
      * @param offers what the other nodes are told; empty if Traefik was never read
      * @param home the routers that are not shared
-     * @param containers the containers behind a login, by the keys of their routes
+     * @param containers what is behind the routes, by the keys of their routes
      */
-    record Seen(Optional<NodeOffers> offers, List<AtHome> home, Map<String, URI> containers) {}
+    record Seen(Optional<NodeOffers> offers, List<AtHome> home, Map<String, OwnContainer> containers) {}
 
     /** Cached result, reused until the configuration or the rules change. */
     private record Judgement(TraefikConfig traefik, NodeEdge edge, OfferRules rules, OfferRules.Judged judged) {}

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.discovery;
 
-import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +27,10 @@ import org.bolabaden.outrider.traefik.model.Rule;
  * Makes the service of a shared route. Its backends are this node, if it has the container, and the owners that it may reach. Pure.
  *
  * @param rules what services.yaml says of discovered hosts
- * @param containers of this node that are behind a login, by the keys of their routes
+ * @param containers of this node, by the keys of their routes
  */
-record RouteService(NodeSettings settings, DiscoveryRules rules, HopChoices hops, Map<String, URI> containers) {
+record RouteService(
+        NodeSettings settings, DiscoveryRules rules, HopChoices hops, Map<String, OwnContainer> containers) {
 
     Service of(SharedRoute shared, List<RouteLeg> legs) {
         ServedHost wanted = rules.of(shared.route().host());
@@ -84,8 +84,9 @@ record RouteService(NodeSettings settings, DiscoveryRules rules, HopChoices hops
                 settings.discovery().flatMap(DiscoverySettings::caFile),
                 rules.schedule());
         return Optional.ofNullable(containers.get(own.key()))
-                .filter(container -> here)
-                .map(container -> EdgeBackend.asking(through, container))
+                .filter(container -> here && container.login() && !WatchedBackend.isWatched(through))
+                .flatMap(OwnContainer::address)
+                .map(port -> EdgeBackend.asking(through, port))
                 .orElse(through);
     }
 

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.discovery;
 
-import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,10 +33,14 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, Registr
      * All that discovery knows.
      *
      * @param offers what each node says of its Traefik
-     * @param containers of this node that are behind a login, by the keys of their routes
+     * @param containers of this node, by the keys of their routes
      * @param authorities the certificates of {@code discovery.ca_file}
      */
-    record Known(Map<NodeName, NodeOffers> offers, Map<String, URI> containers, KnownHops hops, String authorities) {}
+    record Known(
+            Map<NodeName, NodeOffers> offers,
+            Map<String, OwnContainer> containers,
+            KnownHops hops,
+            String authorities) {}
 
     /**
      * Makes it. Pure.

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.discovery.NodeOffers;
 import org.bolabaden.outrider.docker.PublishedService;
 import org.bolabaden.outrider.drain.DrainId;
@@ -32,6 +33,7 @@ import org.bolabaden.outrider.registry.Registry;
  * @param offers what its Traefik has for the others; empty: it does not tell
  * @param containers what others reach at ports that its containers publish
  * @param deadProxies why each of its proxies that it holds for dead is, by name
+ * @param vouched the keys of its routes whose containers it watches and finds well
  */
 public record NodeReport(
         NodeName node,
@@ -46,7 +48,8 @@ public record NodeReport(
         Map<NodeName, Boolean> sees,
         Optional<NodeOffers> offers,
         List<PublishedService> containers,
-        Map<String, String> deadProxies) {
+        Map<String, String> deadProxies,
+        Set<String> vouched) {
     public NodeReport {
         containers = List.copyOf(containers);
         notUp = Map.copyOf(notUp);
@@ -79,7 +82,8 @@ public record NodeReport(
                 sees,
                 Optional.empty(),
                 List.of(),
-                Map.of());
+                Map.of(),
+                Set.of());
     }
 
     /**
@@ -94,7 +98,27 @@ public record NodeReport(
     /** The same, with what its Traefik and its containers have for the others, and the proxies that are dead. */
     public NodeReport offering(Optional<NodeOffers> now, List<PublishedService> published, Map<String, String> dead) {
         return new NodeReport(
-                node, software, registry, loaded, isolated, backends, notUp, drains, left, sees, now, published, dead);
+                node, software, registry, loaded, isolated, backends, notUp, drains, left, sees, now, published, dead,
+                vouched);
+    }
+
+    /** The same, with the routes that it vouches for. */
+    public NodeReport vouching(Set<String> routes) {
+        return new NodeReport(
+                node,
+                software,
+                registry,
+                loaded,
+                isolated,
+                backends,
+                notUp,
+                drains,
+                left,
+                sees,
+                offers,
+                containers,
+                deadProxies,
+                routes);
     }
 
     /**
@@ -162,7 +186,8 @@ public record NodeReport(
                 Map.of(),
                 offers,
                 containers,
-                deadProxies);
+                deadProxies,
+                vouched);
     }
 
     /** The same, of the node by the name that is known here. */
@@ -180,6 +205,7 @@ public record NodeReport(
                 sees,
                 offers,
                 containers,
-                deadProxies);
+                deadProxies,
+                vouched);
     }
 }

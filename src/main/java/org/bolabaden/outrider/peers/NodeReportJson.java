@@ -43,6 +43,7 @@ public final class NodeReportJson {
     private static final String DISCOVERED = "discovered";
     private static final String CONTAINERS = "containers";
     private static final String DEAD_PROXIES = "dead_proxies";
+    private static final String VOUCHED = "vouched";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private NodeReportJson() {}
@@ -81,6 +82,9 @@ public final class NodeReportJson {
         }
         new TreeMap<>(view.deadProxies())
                 .forEach((proxy, why) -> root.withObjectProperty(DEAD_PROXIES).put(proxy, why));
+        view.vouched().stream()
+                .sorted()
+                .forEach(route -> root.withArrayProperty(VOUCHED).add(route));
         return root.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -124,7 +128,11 @@ public final class NodeReportJson {
                         .filter(root.path(DEAD_PROXIES)::has)
                         .collect(Collectors.toMap(
                                 proxy -> proxy,
-                                proxy -> text(root.path(DEAD_PROXIES).path(proxy)))));
+                                proxy -> text(root.path(DEAD_PROXIES).path(proxy)))),
+                bounded(root.path(VOUCHED))
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .collect(Collectors.toUnmodifiableSet()));
     }
 
     private static String text(JsonNode node) {

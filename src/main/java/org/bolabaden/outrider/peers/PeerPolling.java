@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -50,6 +51,7 @@ final class PeerPolling implements AutoCloseable {
     // Of the last answer, which need not be sent again.
     private volatile Optional<String> tag = Optional.empty();
     private volatile Optional<NodeOffers> offers = Optional.empty();
+    private volatile Set<String> vouched = Set.of();
     private volatile boolean closed;
 
     /**
@@ -167,8 +169,10 @@ final class PeerPolling implements AutoCloseable {
                         "it is the sidecar of " + view.node() + ", expected that of " + peer + ": look at peers.list");
             }
             tag = answer.tag();
-            Outcome outcome = view.offers().equals(offers) ? Outcome.SAME : Outcome.NEWS;
+            Outcome outcome =
+                    view.offers().equals(offers) && view.vouched().equals(vouched) ? Outcome.SAME : Outcome.NEWS;
             offers = view.offers();
+            vouched = view.vouched();
             answered(Optional.of(view.of(line.about())), byToken);
             return outcome;
         } catch (IllegalArgumentException foreign) {

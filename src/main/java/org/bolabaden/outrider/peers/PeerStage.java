@@ -178,7 +178,7 @@ public final class PeerStage implements Stage {
                 keep();
                 drained.run();
             }
-            if (!before.offers().equals(after.offers())) {
+            if (!before.offers().equals(after.offers()) || !before.vouched().equals(after.vouched())) {
                 offered.run();
             }
         }

@@ -207,6 +207,14 @@ public final class Peers implements DrainSource {
         return all;
     }
 
+    /** The routes that each peer vouches for. A peer that has fallen silent vouches for none. */
+    public Map<NodeName, Set<String>> vouched() {
+        Map<NodeName, Set<String>> all = new LinkedHashMap<>();
+        members.forEach((node, member) ->
+                member.view().filter(view -> member.up()).ifPresent(view -> all.put(node, view.vouched())));
+        return all;
+    }
+
     /** What those say of their containers that were heard since this process began. */
     public Map<NodeName, List<PublishedService>> containers() {
         Map<NodeName, List<PublishedService>> all = new LinkedHashMap<>();

@@ -40,6 +40,9 @@ final class CheckConnection extends TimedTask {
     /** How long after the connection a peer that hangs up has done so, the way of the packets not counted. */
     private static final long HANGS_UP_WITHIN = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** The connection, two for a handshake of TLS 1.2, and the question. */
+    private static final int ROUND_TRIPS = 4;
+
     final PreparedCheck plan;
     final Optional<InetSocketAddress> address;
     final long openedNanos;
@@ -209,6 +212,9 @@ final class CheckConnection extends TimedTask {
 
     private void connected() throws IOException {
         connectNanos += lap();
+        if (plan.isPatient()) {
+            host.checks.prolong(this, at() + ROUND_TRIPS * connectNanos);
+        }
         if (plan.proxyProtocol != 0 && !plan.overDatagrams()) {
             ProxyHeader.send(plan.proxyProtocol, channel, address.orElseThrow());
         }
@@ -314,6 +320,9 @@ final class CheckConnection extends TimedTask {
     private void listen(Talking talking) throws IOException {
         stage = talking;
         lap();
+        if (plan.isPatient()) {
+            host.checks.prolong(this, stepNanos + plan.patienceNanos);
+        }
         await(Readiness.READABLE);
     }
 

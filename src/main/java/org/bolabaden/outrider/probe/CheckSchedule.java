@@ -84,7 +84,15 @@ final class CheckSchedule {
     void soon(BackendId id, long now) {
         ScheduledCheck target = targets.get(id);
         if (target != null && target.scheduled()) {
+            target.doubted = true;
             schedule(target, now);
+        }
+    }
+
+    void doubt(BackendId id) {
+        ScheduledCheck target = targets.get(id);
+        if (target != null) {
+            target.doubted = true;
         }
     }
 
@@ -172,6 +180,7 @@ final class CheckSchedule {
         boolean otherCheck = !known.plan.asksTheSame(plan);
         boolean idle = known.scheduled();
         if (otherCheck) {
+            known.doubted = true;
             dropEchoes(known);
         }
         if (otherCheck && !idle) {

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.probe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +91,9 @@ final class CheckScheduler {
             if (target == null) {
                 break;
             }
-            names.find(target, now);
+            if (!skipped(target, now)) {
+                names.find(target, now);
+            }
         }
         for (int opened = 0; opened < BURST; opened++) {
             ScheduledCheck target = sockets.next(now);
@@ -105,6 +108,22 @@ final class CheckScheduler {
             execution.start();
         }
         limits.look(now);
+    }
+
+    /** Returns true if the listener knows the outcome without the check. */
+    private boolean skipped(ScheduledCheck target, long now) {
+        if (!target.plan.isPatient()) {
+            return false;
+        }
+        Optional<Duration> delay = reports.skip(target);
+        target.doubted = false;
+        if (delay.isPresent() && target.regular) {
+            long nanos = delay.get().toNanos();
+            roster.schedule(target, CheckSchedule.withOthers(now + nanos, nanos));
+        } else if (delay.isPresent()) {
+            roster.forget(target);
+        }
+        return delay.isPresent();
     }
 
     /** An exchange is over; null: it passed. */
@@ -163,6 +182,13 @@ final class CheckScheduler {
     void hasten(CheckConnection exchange, long nanos) {
         long at = host.now() + nanos;
         if (at - exchange.at() < 0) {
+            deadlines.schedule(exchange, at);
+        }
+    }
+
+    /** Strikes then, or later if that is its deadline anyway. */
+    void prolong(CheckConnection exchange, long at) {
+        if (at - exchange.at() > 0) {
             deadlines.schedule(exchange, at);
         }
     }

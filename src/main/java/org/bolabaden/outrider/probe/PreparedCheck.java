@@ -22,6 +22,8 @@ final class PreparedCheck {
     final Backend backend;
     final long intervalNanos;
     final long timeoutNanos;
+    /** See {@link Check.Schedule#patience}; negative: it has none. */
+    final long patienceNanos;
     /** Set when no name needs resolving. */
     final Optional<InetSocketAddress> literal;
     /** Where it connects to: the backend's own address unless the check names another. */
@@ -50,6 +52,8 @@ final class PreparedCheck {
         this.backend = backend;
         this.intervalNanos = backend.check().schedule().interval().toNanos();
         this.timeoutNanos = backend.check().schedule().timeout().toNanos();
+        this.patienceNanos =
+                backend.check().schedule().patience().map(Duration::toNanos).orElse(-1L);
         this.address = backend.check().common().of(backend.address());
         this.literal = literal(address);
         this.conversations = conversations;
@@ -104,6 +108,11 @@ final class PreparedCheck {
                 yield new PreparedCheck(backend, http2 ? new Http2Source(http, scheme) : http, tls);
             }
         };
+    }
+
+    /** Whether Outrider chose this check itself, and no file describes it. */
+    boolean isPatient() {
+        return patienceNanos >= 0;
     }
 
     /** Whether a command checks, and no connection of ours. */

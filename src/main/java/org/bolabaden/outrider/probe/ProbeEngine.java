@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.registry.Backend;
@@ -38,6 +39,8 @@ public final class ProbeEngine implements Stage {
     private final AtomicLong asked = new AtomicLong();
     private final ProbeLoop loop;
     private final Thread thread;
+    private List<PreparedCheck> listed = List.of();
+    private List<PreparedCheck> unlisted = List.of();
 
     private ProbeEngine(ProbeSettings settings, ProbeListener listener, EventSink events, Workers workers)
             throws IOException {
@@ -85,10 +88,26 @@ public final class ProbeEngine implements Stage {
      *
      * @param backends in the registry's order, ids unique
      */
-    public void replace(List<Backend> backends) {
-        List<PreparedCheck> plans = backends.stream()
+    public synchronized void replace(List<Backend> backends) {
+        listed = prepared(backends);
+        schedule();
+    }
+
+    /** The same for checks that are of no backend of the registry; they stay through each {@link #replace}. */
+    public synchronized void beside(List<Backend> others) {
+        unlisted = prepared(others);
+        schedule();
+    }
+
+    private List<PreparedCheck> prepared(List<Backend> backends) {
+        return backends.stream()
                 .map(backend -> PreparedCheck.of(backend, settings))
                 .toList();
+    }
+
+    private void schedule() {
+        List<PreparedCheck> plans =
+                Stream.concat(listed.stream(), unlisted.stream()).toList();
         loop.post(() -> loop.schedule(plans));
     }
 
@@ -105,6 +124,13 @@ public final class ProbeEngine implements Stage {
     public void within(Collection<BackendId> backends, Duration time) {
         List<BackendId> all = List.copyOf(backends);
         loop.post(() -> loop.roster().within(all, time.toNanos(), loop.now()));
+    }
+
+    /** The same, and each of those checks is made although the listener may think that it knows the outcome. */
+    public void doubt(Collection<BackendId> backends, Duration time) {
+        List<BackendId> all = List.copyOf(backends);
+        loop.post(() -> all.forEach(loop.roster()::doubt));
+        within(all, time);
     }
 
     /**

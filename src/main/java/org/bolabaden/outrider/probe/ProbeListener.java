@@ -23,6 +23,16 @@ public interface ProbeListener {
      */
     default void onStart(Backend backend, long lateNanos) {}
 
+    /**
+     * A check that Outrider chose itself is due. The listener may know its outcome already.
+     *
+     * @param doubted whether it was asked for outside the schedule
+     * @return the time until it is due again; empty: it is made now
+     */
+    default Optional<Duration> skip(Backend backend, boolean doubted) {
+        return Optional.empty();
+    }
+
     /** After {@link #onResult} of a failed check: how soon one more is to start, whether or not the next has ended by then. */
     default Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
         return Optional.empty();

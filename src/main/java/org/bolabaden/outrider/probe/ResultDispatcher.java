@@ -46,6 +46,18 @@ final class ResultDispatcher {
         }
     }
 
+    Optional<Duration> skip(ScheduledCheck target) {
+        if (!target.askers.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return listener.skip(target.plan.backend, target.doubted || target.echoOf != null);
+        } catch (RuntimeException e) {
+            complain(e);
+            return Optional.empty();
+        }
+    }
+
     Optional<Duration> oneMore(ScheduledCheck target, ProbeResult result) {
         return result.passed() || !target.echoes.isEmpty() || runsCommand(target.plan)
                 ? Optional.empty()

@@ -24,6 +24,8 @@ final class ScheduledCheck extends DueQueue.Entry {
     PreparedCheck plan;
     /** Whether it goes on after the check that runs; false: somebody asked once. */
     boolean regular;
+    /** Whether its next check was asked for outside the schedule. */
+    boolean doubted;
     /** Set on one more check beside the regular ones of a suspected backend: reported, and not repeated. */
     final @Nullable ScheduledCheck echoOf;
     /** Its echoes that are not over yet. */

@@ -85,8 +85,20 @@ public sealed interface Check {
      *
      * @param interval from the start of one check to the start of the next; 50 ms to 1 day
      * @param timeout for the whole check, name resolution included; 1 ms to 1 minute
+     * @param patience of a check that Outrider chose itself: its timeout grows with the round trip, and the answer may take this long
+     *     after the question; empty: the timeout is all there is
      */
-    record Schedule(Duration interval, Duration timeout) {
+    record Schedule(Duration interval, Duration timeout, Optional<Duration> patience) {
+        /** One that is kept as it is written. */
+        public Schedule(Duration interval, Duration timeout) {
+            this(interval, timeout, Optional.empty());
+        }
+
+        /** The same for a check that Outrider chose itself. */
+        public Schedule patient(Duration forAnswer) {
+            return new Schedule(interval, timeout, Optional.of(forAnswer));
+        }
+
         public Schedule {
             if (interval.compareTo(Duration.ofMillis(50)) < 0 || interval.compareTo(Duration.ofDays(1)) > 0) {
                 throw new IllegalArgumentException("interval out of range: " + interval + " (50ms to 24h)");

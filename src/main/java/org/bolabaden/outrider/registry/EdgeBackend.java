@@ -18,6 +18,9 @@ public final class EdgeBackend {
     // A login answers before the application does.
     private static final StatusRanges HEALTHY_OR_LOGIN = StatusRanges.parse("200-399,401");
 
+    // A front page is no health path: a PHP application on a small machine takes seconds for it.
+    private static final Duration SLOWEST_PAGE = Duration.ofSeconds(10);
+
     private EdgeBackend() {}
 
     /**
@@ -61,6 +64,7 @@ public final class EdgeBackend {
     public static Backend of(
             Asked asked, NodeName node, boolean local, URI edge, Optional<Path> ca, Check.Schedule schedule) {
         Endpoint endpoint = Endpoint.of(edge);
+        Check.Schedule patient = schedule.patient(SLOWEST_PAGE);
         return new Backend(
                 new BackendId(asked.service(), endpoint),
                 node,
@@ -70,17 +74,16 @@ public final class EdgeBackend {
                 Optional.of(edge),
                 new UpstreamTls(ca, Optional.of(asked.host())),
                 asked.path().isPresent() || asked.check().isPresent()
-                        ? check(asked, schedule)
-                        : connection(edge, schedule));
+                        ? check(asked, patient)
+                        : connection(edge, patient));
     }
 
     /**
-     * The same, and the container itself is asked too: a login before it answers for a dead one.
+     * The same with a written check, and the container itself is asked too: a login before it answers for a dead one.
      *
-     * @param container where it listens
+     * @param at where it listens
      */
-    public static Backend asking(Backend edge, URI container) {
-        Endpoint at = Endpoint.of(container);
+    public static Backend asking(Backend edge, Endpoint at) {
         Check.Schedule schedule = edge.check().schedule();
         Check itself = new Check.Tcp(
                 new Check.Common(schedule, Optional.of(at.host()), Optional.of(at.port())),

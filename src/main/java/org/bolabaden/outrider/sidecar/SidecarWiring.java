@@ -80,6 +80,7 @@ import org.bolabaden.outrider.statuspage.PublicListener;
 import org.bolabaden.outrider.traefik.RunningTraefik;
 import org.bolabaden.outrider.traefik.TraefikMetrics;
 import org.bolabaden.outrider.traefik.TraefikPoller;
+import org.bolabaden.outrider.watch.ContainerWatch;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
@@ -93,18 +94,12 @@ class SidecarWiring {
     private final Notifications notifications;
     private volatile List<MetricsWriter.Source> series = List.of();
 
-    /** Results of checks are judged; beside that they are remembered and counted. */
-    private record Results(HealthTracker health, RecentChecks recent, ProbeMetrics counts) implements ProbeListener {
+    /** Results of checks are judged; beside that they are remembered. */
+    private record Results(HealthTracker health, RecentChecks recent) implements ProbeListener {
         @Override
         public Duration onResult(Backend backend, ProbeResult result) {
             recent.onResult(backend, result);
-            counts.onResult(backend, result);
             return health.onResult(backend, result);
-        }
-
-        @Override
-        public void onStart(Backend backend, long lateNanos) {
-            counts.onStart(lateNanos);
         }
 
         @Override
@@ -161,10 +156,11 @@ class SidecarWiring {
         ProbeMetrics probes = new ProbeMetrics(meters);
         RecentChecks recentChecks = new RecentChecks();
         AddressRule addresses = AddressRule.of(now, services);
+        ContainerWatch watch = new ContainerWatch(discovery, health, new Results(health, recentChecks), probes);
         ProbeEngine engine = ProbeEngine.start(
                 ProbeDefaults.settings(
                         settings.node(), services, settings.healthChecks().maxConcurrent(), addresses),
-                new Results(health, recentChecks, probes),
+                watch,
                 events);
         witnesses.connect(health, engine);
         CheckSharingStage sharing = new CheckSharingStage(vertx, health, engine, discovery::running);
@@ -173,6 +169,7 @@ class SidecarWiring {
         PrimaryStage primaries = new PrimaryStage(sentinels, state, events, clock);
         primaries.connect(addresses, planner::replan);
         PeerStage peers = new PeerStage(vertx, state, events, clock);
+        watch.connect(engine, () -> peers.fleet().vouched(), peers::publishSoon);
         DrainStage drains = new DrainStage(state, settings.node(), peers::fleet, events, clock);
         HealthEventReporter healthEvents = new HealthEventReporter(events, services, drains::inForce, health, clock);
         PublicRecords records = new PublicRecords(
@@ -267,6 +264,7 @@ class SidecarWiring {
                 () -> {
                     containers.heard();
                     discovery.heard();
+                    watch.heard();
                 },
                 stages::report,
                 discovery::running,
@@ -283,7 +281,7 @@ class SidecarWiring {
 
         all.add(new YoungHeap());
         haproxy.ifPresent(all::add);
-        all.addAll(List.of(outputs, health, healthEvents, primaries, feedback, recentChecks, engine, witnesses));
+        all.addAll(List.of(outputs, health, healthEvents, primaries, feedback, recentChecks, engine, watch, witnesses));
         haproxy.map(HaproxyStage::passiveChecks).ifPresent(all::add);
         all.addAll(List.of(
                 records,

@@ -175,7 +175,7 @@ public record Stages(
                 drains.own(),
                 RemainingSessionsCounter.of(drains.inForce(), running.registry(), this::busy),
                 peers.fleet());
-        return report.offering(discovery.own(), containers.own(), deadProxies());
+        return report.offering(discovery.own(), containers.own(), deadProxies()).vouching(discovery.vouched());
     }
 
     /** What is wrong with our own threads, by their names: one that ended or is stuck. */

@@ -6,14 +6,15 @@ import static org.bolabaden.outrider.discovery.Offers.at;
 import static org.bolabaden.outrider.discovery.Offers.route;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.Balance;
 import org.bolabaden.outrider.registry.Check;
+import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.Hops;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
@@ -36,7 +37,7 @@ class SharedServicesTest {
         return on(node, words, Map.of(), "");
     }
 
-    private Service on(String node, Map<NodeName, NodeOffers> words, Map<String, URI> containers, String http)
+    private Service on(String node, Map<NodeName, NodeOffers> words, Map<String, OwnContainer> containers, String http)
             throws IOException, ConfigurationException {
         Files.writeString(directory.resolve("watcher.yaml"), "node: " + node + "\ndiscovery: {}\n");
         Files.writeString(
@@ -115,17 +116,20 @@ class SharedServicesTest {
 
     /** A login answers for a dead one. */
     @Test
-    void aContainerBehindALoginIsAskedItselfByItsOwnNode() throws Exception {
+    void aContainerWithAWrittenCheckBehindALoginIsAskedItselfByItsOwnNode() throws Exception {
         Map<NodeName, NodeOffers> words = Map.of(new NodeName("node_1"), at("10.8.0.1", route(SHOP)));
-        Map<String, URI> containers = Map.of(SHOP + " app@docker", URI.create("http://172.18.0.5:8080"));
+        Map<String, OwnContainer> containers = Map.of(
+                SHOP + " app@docker",
+                new OwnContainer(OwnContainer.Kind.SERVERS, List.of(new Endpoint("172.18.0.5", 8080)), true, false));
+        String written = "discovery: {}\nhttp: {" + SHOP + ": {check: {path: /healthz}}}";
 
-        assertThat(on("node_1", words, containers, "").backends())
+        assertThat(on("node_1", words, containers, written).backends())
                 .singleElement()
                 .satisfies(backend -> assertThat(((Check.Several) backend.check()).parts())
                         .last()
                         .satisfies(itself -> assertThat(itself.common().of(backend.address()))
                                 .hasToString("172.18.0.5:8080")));
-        assertThat(on("node2", words, containers, "").backends())
+        assertThat(on("node2", words, containers, written).backends())
                 .singleElement()
                 .satisfies(backend -> assertThat(backend.check()).isInstanceOf(Check.Http.class));
     }

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.registry.Hops;
 import org.bolabaden.outrider.traefik.HopRouters;
 
 /** One question to a proxy, on a connection of its own, of which only the first bytes of the answer count. Blocks for 4 s at most. */
-final class Knock {
+public final class Knock {
     private static final int CONNECT_MILLIS = 1_000;
     private static final int ANSWER_MILLIS = 3_000;
     private static final int STATUS_LINE = "HTTP/1.1 204".length();
@@ -108,7 +108,7 @@ final class Knock {
      * A ClientHello (RFC 5246, 7.4.1.2) with that server name, and with the null cipher as its only offer. Every server refuses it with an
      * alert, so it costs no signature and needs no certificate.
      */
-    private static byte[] hello(String serverName) {
+    public static byte[] hello(String serverName) {
         byte[] name = serverName.getBytes(StandardCharsets.US_ASCII);
         HexFormat hex = HexFormat.of();
         String extension = "0000" + sized(sized("00" + sized(hex.formatHex(name))));

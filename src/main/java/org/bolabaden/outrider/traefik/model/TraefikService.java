@@ -1,16 +1,11 @@
 package org.bolabaden.outrider.traefik.model;
 
-import java.net.URI;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A service of Traefik: a load balancer with servers, or a service that hands requests to other services. */
 public record TraefikService(Protocol protocol, String name, KeyTree definition) implements Element {
-    private static final Pattern SERVER_BY_ADDRESS =
-            Pattern.compile("https?://(\\[[0-9a-fA-F:]+\\]|[0-9.]+)(:[0-9]{1,5})?/?");
 
     /** Stands for a service that is not defined, refers to itself or is nested too deep. */
     public static TraefikService unknown(Protocol protocol, String name) {
@@ -55,12 +50,11 @@ public record TraefikService(Protocol protocol, String name, KeyTree definition)
                 .toList();
     }
 
-    /** The first server, if its URL has an IP address and no path. */
-    public Optional<URI> firstServer() {
+    /** The servers that Traefik's own health check has not taken out. */
+    public List<String> healthyServers() {
         return servers().stream()
-                .findFirst()
-                .filter(SERVER_BY_ADDRESS.asMatchPredicate())
-                .map(URI::create);
+                .filter(url -> !definition.at("serverStatus", url).text().equals("DOWN"))
+                .toList();
     }
 
     /** The port of the first server; 0 if there is none, or its URL names none. */

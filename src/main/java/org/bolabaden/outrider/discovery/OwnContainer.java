@@ -1,0 +1,77 @@
+package org.bolabaden.outrider.discovery;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.traefik.model.Passage;
+import org.bolabaden.outrider.traefik.model.TraefikService;
+
+/**
+ * What is behind a route of this node, as its Traefik describes it.
+ *
+ * @param kind what Traefik does with the route's requests
+ * @param ports of the servers that Traefik holds for healthy
+ * @param login whether a middleware may answer in the container's place
+ * @param mayWake whether a middleware may start the container for a request, as Sablier does
+ */
+public record OwnContainer(Kind kind, List<Endpoint> ports, boolean login, boolean mayWake) {
+    private static final Set<String> CALL_OUT = Set.of("plugin", "forwardauth");
+
+    public OwnContainer {
+        ports = List.copyOf(ports);
+    }
+
+    /** What Traefik does with the route's requests. */
+    public enum Kind {
+        /** It sends them to servers. Without a healthy one it answers 503. */
+        SERVERS,
+        /** It answers them itself, as with a redirect. */
+        INTERNAL,
+        /** Its API does not tell where they go. */
+        UNKNOWN
+    }
+
+    static OwnContainer of(List<Passage> passages) {
+        List<TraefikService> ends = passages.stream()
+                .filter(passage -> !passage.services().isEmpty())
+                .map(passage -> passage.services().getLast())
+                .toList();
+        List<String> urls = ends.stream()
+                .flatMap(service -> service.healthyServers().stream())
+                .toList();
+        List<Endpoint> ports = urls.stream().flatMap(url -> port(url).stream()).toList();
+        return new OwnContainer(
+                ports.size() == urls.size() ? kind(ends) : Kind.UNKNOWN,
+                ports.stream().distinct().sorted().toList(),
+                HeaderHopJudge.hasLogin(passages),
+                passages.stream()
+                        .flatMap(passage -> passage.middlewares().stream())
+                        .anyMatch(middleware -> CALL_OUT.contains(middleware.type())));
+    }
+
+    private static Kind kind(List<TraefikService> ends) {
+        List<String> types = ends.stream().map(TraefikService::type).distinct().toList();
+        if (types.equals(List.of("internal"))) {
+            return Kind.INTERNAL;
+        }
+        return types.equals(List.of("loadbalancer")) ? Kind.SERVERS : Kind.UNKNOWN;
+    }
+
+    private static Optional<Endpoint> port(String url) {
+        try {
+            return Optional.of(URI.create(url))
+                    .filter(parsed -> parsed.getRawAuthority() != null)
+                    .map(Endpoint::of);
+        } catch (IllegalArgumentException nowhere) {
+            return Optional.empty();
+        }
+    }
+
+    /** The first port that has an IP address. A name may be one that only Traefik's network resolves. */
+    Optional<Endpoint> address() {
+        return ports.stream().filter(port -> HostName.isAddress(port.host())).findFirst();
+    }
+}

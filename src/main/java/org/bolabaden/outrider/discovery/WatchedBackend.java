@@ -1,0 +1,44 @@
+package org.bolabaden.outrider.discovery;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.Backend;
+
+/**
+ * A discovered container for which no check is written.
+ *
+ * @param backend its node is the owner, and its address the edge by which this node reaches it
+ * @param route the key by which the owner vouches for it
+ * @param twin whether its visitors could go to another node
+ * @param gone whether the owner's Traefik has lost the route
+ * @param container what is behind the route; empty: it is another node's, or this node's Traefik does not show it now
+ */
+public record WatchedBackend(
+        Backend backend, String route, boolean twin, boolean gone, Optional<OwnContainer> container) {
+
+    /** Those of the routes that this node serves. Pure. */
+    static List<WatchedBackend> all(SharedServices shared, Map<String, OwnContainer> containers) {
+        return shared.routes().stream()
+                .flatMap(route -> shared.registry().service(route.name()).stream()
+                        .flatMap(service -> service.backends().stream())
+                        .filter(WatchedBackend::isWatched)
+                        .flatMap(backend -> of(backend, route, containers)))
+                .toList();
+    }
+
+    private static Stream<WatchedBackend> of(Backend backend, SharedRoute route, Map<String, OwnContainer> containers) {
+        return Stream.ofNullable(route.owners().get(backend.node()))
+                .map(offered -> new WatchedBackend(
+                        backend,
+                        offered.key(),
+                        route.owners().size() > 1,
+                        offered.gone().isPresent(),
+                        Optional.ofNullable(containers.get(offered.key())).filter(own -> backend.local())));
+    }
+
+    static boolean isWatched(Backend backend) {
+        return backend.check().schedule().patience().isPresent();
+    }
+}

@@ -1,0 +1,293 @@
+package org.bolabaden.outrider.watch;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.DiscoveryStage;
+import org.bolabaden.outrider.discovery.WatchedBackend;
+import org.bolabaden.outrider.health.BackendHealth;
+import org.bolabaden.outrider.health.HealthTracker;
+import org.bolabaden.outrider.probe.FailureReason;
+import org.bolabaden.outrider.probe.ProbeEngine;
+import org.bolabaden.outrider.probe.ProbeListener;
+import org.bolabaden.outrider.probe.ProbeMetrics;
+import org.bolabaden.outrider.probe.ProbeResult;
+import org.bolabaden.outrider.registry.Backend;
+import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.Stage;
+import org.jspecify.annotations.Nullable;
+
+/** Stands between the checks and their judge. Results of written checks pass straight through. Safe for use by several threads. */
+public final class ContainerWatch implements ProbeListener, Stage {
+    // A repeated result only keeps the latency and the penalty for flapping up to date: news do not wait for it.
+    private static final int RESTING_INTERVALS = 5;
+    private static final long EARLY_MILLIS = 20;
+
+    private final DiscoveryStage discovery;
+    private final HealthTracker health;
+    private final ProbeListener judge;
+    private final ProbeMetrics counts;
+    private final Ways ways = new Ways();
+    private final OwnContainers own = new OwnContainers();
+    private final CertificateRounds certificates = new CertificateRounds();
+    private final Set<String> vouched = new HashSet<>();
+    private final int phase = ThreadLocalRandom.current().nextInt(1 << 20);
+
+    private @Nullable ProbeEngine engine;
+    private @Nullable Looks looks;
+    private Supplier<Map<NodeName, Set<String>>> peers = Map::of;
+    private Runnable publisher = () -> {};
+    private List<WatchedBackend> followed = List.of();
+    private Map<BackendId, WatchedBackend> names = Map.of();
+    private Map<NodeName, Set<String>> words = Map.of();
+
+    /**
+     * Watches nothing yet.
+     *
+     * @param judge takes the results of the registry's backends
+     * @param counts counts the checks that were really made
+     */
+    public ContainerWatch(DiscoveryStage discovery, HealthTracker health, ProbeListener judge, ProbeMetrics counts) {
+        this.discovery = discovery;
+        this.health = health;
+        this.judge = judge;
+        this.counts = counts;
+    }
+
+    /**
+     * To be called before the start.
+     *
+     * @param vouchedByPeers the routes that each other node vouches for
+     * @param told is run when this node vouches for others than before
+     */
+    public synchronized void connect(
+            ProbeEngine checks, Supplier<Map<NodeName, Set<String>>> vouchedByPeers, Runnable told) {
+        engine = checks;
+        peers = vouchedByPeers;
+        publisher = told;
+        discovery.onWatched(this::follow);
+    }
+
+    /** After the engine, which must know a new name before it can check it soon. */
+    @Override
+    public synchronized void configure(Configuration running) {
+        looks = new Looks(Objects.requireNonNull(engine), running.settings().healthChecks());
+        follow();
+        looks.soon(followed.stream()
+                .filter(name -> health.of(name.backend().id())
+                        .flatMap(BackendHealth::last)
+                        .isEmpty())
+                .toList());
+    }
+
+    private synchronized void follow() {
+        List<WatchedBackend> now = discovery.watched();
+        if (looks == null || now.equals(followed)) {
+            return;
+        }
+        Map<BackendId, WatchedBackend> before = names;
+        followed = now;
+        names = now.stream().collect(Collectors.toMap(name -> name.backend().id(), name -> name, (one, same) -> one));
+        List<Backend> signs = Stream.concat(ways.follow(now), own.follow(now)).toList();
+        looks.engine().beside(signs);
+        looks.engine().within(signs.stream().map(Backend::id).toList(), Duration.ZERO);
+        looks.soon(now.stream()
+                .filter(name -> !name.equals(before.get(name.backend().id())))
+                .toList());
+        Set<String> ownRoutes = now.stream()
+                .filter(name -> name.backend().local())
+                .map(WatchedBackend::route)
+                .collect(Collectors.toSet());
+        if (vouched.retainAll(ownRoutes)) {
+            publish();
+        }
+    }
+
+    /** A peer has said something else, or has fallen silent. */
+    public synchronized void heard() {
+        Map<NodeName, Set<String>> before = words;
+        words = peers.get();
+        if (looks != null) {
+            looks.suspect(followed.stream()
+                    .filter(name -> isIn(before, name) && !isIn(words, name))
+                    .toList());
+            looks.soon(followed.stream()
+                    .filter(name -> !isIn(before, name) && isIn(words, name))
+                    .toList());
+        }
+    }
+
+    private static boolean isIn(Map<NodeName, Set<String>> words, WatchedBackend name) {
+        return words.getOrDefault(name.backend().node(), Set.of()).contains(name.route());
+    }
+
+    private Advice advice(WatchedBackend name) {
+        return ways.advice(name.backend().address(), name.backend().local() ? own.advice(name) : word(name));
+    }
+
+    private Advice word(WatchedBackend name) {
+        if (isIn(words, name)) {
+            return Advice.WELL;
+        }
+        return name.gone() && words.containsKey(name.backend().node()) ? Advice.GONE : Advice.ASK;
+    }
+
+    @Override
+    public synchronized Optional<Duration> skip(Backend backend, boolean doubted) {
+        WatchedBackend name = names.get(backend.id());
+        Optional<BackendHealth> before = health.of(backend.id());
+        if (name == null || before.isEmpty()) {
+            return Optional.empty();
+        }
+        Advice advice = advice(name);
+        Optional<ProbeResult> known =
+                KnownResults.of(advice, before.get(), ways.sign(backend.address()), doubted, Instant.now());
+        if (known.isEmpty()) {
+            own.asking(name);
+            return Optional.empty();
+        }
+        Duration delay = judged(name, KnownResults.byRoundTrip(known.get(), false));
+        Duration resting = backend.check().schedule().interval().multipliedBy(RESTING_INTERVALS);
+        return Optional.of(advice instanceof Advice.Dead ? delay : withOthers(resting, Instant.now()));
+    }
+
+    @Override
+    public Duration onResult(Backend backend, ProbeResult result) {
+        counts.onResult(backend, result);
+        if (backend.id().service().equals(OwnContainers.SERVICE)) {
+            return onPort(backend, result);
+        }
+        return backend.check().schedule().patience().isEmpty()
+                ? judge.onResult(backend, result)
+                : onPatient(backend, result);
+    }
+
+    private synchronized Duration onPatient(Backend backend, ProbeResult result) {
+        if (backend.id().service().equals(Ways.SERVICE)) {
+            return onWay(backend, result);
+        }
+        WatchedBackend name = names.get(backend.id());
+        if (name == null) {
+            return judge.onResult(backend, result);
+        }
+        if (own.answered(name, result)) {
+            OwnContainers.ports(name)
+                    .forEach(port -> looks().engine().probeSoon(new BackendId(OwnContainers.SERVICE, port)));
+        }
+        boolean waking = own.sleeps(name)
+                && result.failure()
+                        .filter(why -> why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT))
+                        .isPresent();
+        ProbeResult seen = KnownResults.byRoundTrip(result, waking);
+        if (result.passed() && own.advice(name) instanceof Advice.Dead(FailureReason why)) {
+            seen = health.of(backend.id())
+                    .map(known -> KnownResults.failed(why, known, result.at()))
+                    .orElse(seen);
+        }
+        return judged(name, seen);
+    }
+
+    private Duration judged(WatchedBackend name, ProbeResult result) {
+        Duration delay = judge.onResult(name.backend(), result);
+        if (name.backend().local()) {
+            boolean well =
+                    health.of(name.backend().id()).filter(KnownResults::isWell).isPresent();
+            if (well ? vouched.add(name.route()) : vouched.remove(name.route())) {
+                publish();
+            }
+        }
+        return delay;
+    }
+
+    private void publish() {
+        discovery.vouch(Set.copyOf(vouched));
+        publisher.run();
+    }
+
+    private synchronized Duration onPort(Backend port, ProbeResult result) {
+        List<WatchedBackend> changed = own.seen(port.address(), result);
+        if (result.passed()) {
+            looks().soon(changed);
+        } else {
+            looks().suspect(changed);
+        }
+        return delay(own.sign(port.address()), port, result);
+    }
+
+    private Duration onWay(Backend way, ProbeResult result) {
+        Endpoint edge = way.address();
+        List<WatchedBackend> changed = ways.seen(edge, result);
+        if (result.passed()) {
+            looks().soon(changed);
+            certificates.next(edge, ways.names(edge)).ifPresent(this::lookAtCertificate);
+        } else {
+            looks().suspect(changed);
+        }
+        return delay(ways.sign(edge), way, result);
+    }
+
+    /** One certificate may be that of all names at its edge. */
+    private void lookAtCertificate(WatchedBackend name) {
+        ProbeEngine checks = looks().engine();
+        Optional<Instant> expiry = health.of(name.backend().id()).flatMap(BackendHealth::certificateExpiry);
+        List<BackendId> sharing = ways.names(name.backend().address()).stream()
+                .map(other -> other.backend().id())
+                .filter(id ->
+                        health.of(id).flatMap(BackendHealth::certificateExpiry).equals(expiry))
+                .toList();
+        if (expiry.isPresent()) {
+            var _ = checks.probeOnce(CertificateRounds.handshake(name.backend()))
+                    .thenAccept(result -> {
+                        boolean refused = result.failure()
+                                .filter(why -> why.kind().equals(FailureReason.Kind.TLS)
+                                        && !why.detail().equals("timeout"))
+                                .isPresent();
+                        if (refused
+                                || (result.passed()
+                                        && !result.observed()
+                                                .certificateExpiry()
+                                                .equals(expiry))) {
+                            checks.doubt(sharing, Looks.spread(sharing.size()));
+                        }
+                    });
+        }
+    }
+
+    private Duration delay(Sign sign, Backend check, ProbeResult result) {
+        return sign.unusualDelay(looks().settings().fastInterval())
+                .orElseGet(() -> withOthers(check.check().schedule().interval(), result.at()));
+    }
+
+    /** About one period, so that all of that period are due at the same instant: to wake up for a check costs more than the check. */
+    private Duration withOthers(Duration period, Instant from) {
+        long millis = period.toMillis();
+        return Duration.ofMillis(
+                millis + EARLY_MILLIS - Math.floorMod(from.toEpochMilli() + phase + EARLY_MILLIS, millis));
+    }
+
+    private Looks looks() {
+        return Objects.requireNonNull(looks);
+    }
+
+    @Override
+    public void onStart(Backend backend, long lateNanos) {
+        counts.onStart(lateNanos);
+    }
+
+    @Override
+    public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+        return judge.oneMore(backend, failed);
+    }
+}

@@ -1,0 +1,36 @@
+package org.bolabaden.outrider.watch;
+
+import java.time.Duration;
+import java.util.List;
+import org.bolabaden.outrider.discovery.WatchedBackend;
+import org.bolabaden.outrider.probe.ProbeEngine;
+import org.bolabaden.outrider.registry.NodeSettings;
+
+/** Brings checks of names forward. Many are spread, since each may be a handshake of TLS. */
+record Looks(ProbeEngine engine, NodeSettings.HealthChecks settings) {
+    private static final int FEW = 10;
+    private static final Duration APART = Duration.ofMillis(20);
+
+    /** They seem to have failed. Twins get as many checks at once as a verdict needs, and the others follow. */
+    void suspect(List<WatchedBackend> names) {
+        List<WatchedBackend> twins = names.stream().filter(WatchedBackend::twin).toList();
+        if (twins.size() <= FEW) {
+            twins.forEach(
+                    name -> engine.suspect(name.backend().id(), settings.consecutiveFailures(), settings.succession()));
+        } else {
+            soon(twins);
+        }
+        soon(names);
+    }
+
+    /** They are due soon. The signs still decide whether a request is made. */
+    void soon(List<WatchedBackend> names) {
+        if (!names.isEmpty()) {
+            engine.within(names.stream().map(name -> name.backend().id()).toList(), spread(names.size()));
+        }
+    }
+
+    static Duration spread(int checks) {
+        return APART.multipliedBy(checks - 1L);
+    }
+}

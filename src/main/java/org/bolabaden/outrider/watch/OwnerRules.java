@@ -1,0 +1,61 @@
+package org.bolabaden.outrider.watch;
+
+import java.util.List;
+import org.bolabaden.outrider.discovery.OwnContainer;
+import org.bolabaden.outrider.probe.FailureReason;
+import org.bolabaden.outrider.probe.FailureReason.Kind;
+import org.bolabaden.outrider.probe.ProbeResult;
+
+/**
+ * What a node concludes about its own container without a request. Pure.
+ *
+ * @param ports the signs of the container's ports
+ */
+record OwnerRules(OwnContainer container, List<Sign> ports, Sleep sleep) {
+    // What Traefik answers for a service without a healthy server.
+    private static final FailureReason NO_SERVER = new FailureReason(Kind.STATUS, "503");
+
+    Advice advice() {
+        return switch (container.kind()) {
+            case INTERNAL -> Advice.WELL;
+            case UNKNOWN -> blind();
+            case SERVERS -> !isClosed() || sleep.sleeps() ? Advice.WELL : closed();
+        };
+    }
+
+    /** Whether each of its servers has failed. */
+    boolean isClosed() {
+        return container.kind() == OwnContainer.Kind.SERVERS && ports.stream().allMatch(port -> port.failures() > 0);
+    }
+
+    private Advice closed() {
+        if (!container.login()) {
+            // Traefik says 502 at once for a refused connection, but waits 30 s for a silent address.
+            boolean silent = !ports.isEmpty()
+                    && ports.stream()
+                            .allMatch(port ->
+                                    port.proven() && port.failures() > 1 && port.failedBy(Kind.CONNECT_TIMEOUT));
+            return silent ? dead() : Advice.ASK;
+        }
+        if (!ports.stream().allMatch(port -> port.proven() || port.failedBy(Kind.REFUSED))) {
+            return blind();
+        }
+        return switch (container.mayWake() ? sleep.step() : Sleep.Step.DEAD) {
+            case NOT_ASKED, ASKED -> Advice.ASK;
+            case ANSWERED -> Advice.WELL;
+            case DEAD -> dead();
+        };
+    }
+
+    /** This node cannot see the container. A login would answer a request in its place, and so that would tell nothing either. */
+    private Advice blind() {
+        return container.login() ? Advice.WELL : Advice.ASK;
+    }
+
+    private Advice dead() {
+        return new Advice.Dead(ports.stream()
+                .flatMap(port -> port.last().flatMap(ProbeResult::failure).stream())
+                .findFirst()
+                .orElse(NO_SERVER));
+    }
+}

@@ -1,0 +1,106 @@
+package org.bolabaden.outrider.watch;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.WatchedBackend;
+import org.bolabaden.outrider.discovery.ways.Knock;
+import org.bolabaden.outrider.probe.FailureReason;
+import org.bolabaden.outrider.probe.ProbeResult;
+import org.bolabaden.outrider.registry.Backend;
+import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.Check;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.EscapedBytes;
+import org.bolabaden.outrider.registry.ServiceName;
+import org.bolabaden.outrider.registry.UpstreamTls;
+import org.bolabaden.outrider.registry.Weight;
+
+/**
+ * Whether the Traefik at each edge answers, checked once for all names behind it. Not thread-safe.
+ *
+ * <p>The check is a greeting of TLS that every server refuses with an alert. Unlike a connection alone, it shows that Traefik is at work.
+ * Unlike a request, it is in no access log and costs no handshake.
+ */
+final class Ways {
+    static final ServiceName SERVICE = new ServiceName("way.outrider.invalid");
+
+    private final Map<Endpoint, Sign> signs = new HashMap<>();
+    private Map<Endpoint, List<WatchedBackend>> names = Map.of();
+
+    /** Watches the edges of these from now on, and returns the checks that it takes. */
+    Stream<Backend> follow(List<WatchedBackend> all) {
+        names = all.stream()
+                .collect(Collectors.groupingBy(name -> name.backend().address()));
+        signs.keySet().retainAll(names.keySet());
+        return names.values().stream().map(behind -> check(behind.getFirst().backend()));
+    }
+
+    /** It greets with one of the names, since a TCP router of the user's may take all others. */
+    private static Backend check(Backend first) {
+        byte[] hello = Knock.hello(
+                first.upstreamTls().serverName().orElse(first.address().host()));
+        return unlisted(
+                SERVICE,
+                first.address(),
+                first,
+                new Check.Tcp(
+                        new Check.Common(first.check().schedule().patient(Duration.ZERO)),
+                        Optional.of(new EscapedBytes(new String(hello, StandardCharsets.ISO_8859_1))),
+                        Optional.empty(),
+                        Optional.empty()));
+    }
+
+    /** A check at that place of another backend's node, in the form that the engine takes. */
+    static Backend unlisted(ServiceName service, Endpoint place, Backend beside, Check check) {
+        return new Backend(
+                new BackendId(service, place),
+                beside.node(),
+                place,
+                beside.local(),
+                Weight.DEFAULT,
+                Optional.empty(),
+                new UpstreamTls(Optional.empty(), Optional.empty()),
+                check);
+    }
+
+    Sign sign(Endpoint edge) {
+        return signs.getOrDefault(edge, Sign.NONE);
+    }
+
+    List<WatchedBackend> names(Endpoint edge) {
+        return names.getOrDefault(edge, List.of());
+    }
+
+    /**
+     * Takes the result of a way's check, and returns the names to look at. One lost packet is a reason only where visitors can be moved.
+     */
+    List<WatchedBackend> seen(Endpoint edge, ProbeResult result) {
+        Sign before = sign(edge);
+        Sign after = before.after(result);
+        if (names.containsKey(edge)) {
+            signs.put(edge, after);
+        }
+        if (after.failures() == 1) {
+            return names(edge).stream().filter(WatchedBackend::twin).toList();
+        }
+        boolean back = after.passes() && before.failures() > 1;
+        return after.failures() == 2 || back ? names(edge) : List.of();
+    }
+
+    /** The owner's advice while the way works. A request to a Traefik that hangs would be taken for a slow page. */
+    Advice advice(Endpoint edge, Advice ofOwner) {
+        Sign way = sign(edge);
+        if (way.passes() || ofOwner instanceof Advice.Dead) {
+            return ofOwner;
+        }
+        return way.proven() && way.failures() > 1 && way.failedBy(FailureReason.Kind.RESPONSE_TIMEOUT)
+                ? new Advice.Dead(new FailureReason(FailureReason.Kind.RESPONSE_TIMEOUT))
+                : Advice.ASK;
+    }
+}
