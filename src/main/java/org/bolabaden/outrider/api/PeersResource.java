@@ -12,6 +12,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +88,7 @@ public class PeersResource {
         return stages.peers().fleet().members().stream()
                 .filter(peer -> peer.node().value().equals(node) && peer.answersDirectly())
                 .flatMap(peer -> peer.view().stream())
+                .map(view -> view.toldAt(Instant.now()))
                 .findFirst()
                 .orElseThrow(() -> new NotFoundException("this sidecar does not reach the one that is asked for"));
     }

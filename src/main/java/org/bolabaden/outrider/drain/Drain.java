@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.drain;
 
+import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -27,6 +29,15 @@ public record Drain(
     /** Which one it is. */
     public DrainId id() {
         return new DrainId(target, by, since);
+    }
+
+    /** The same, ending so much later. An end at the rim of time, which only a broken peer tells, stays where it is. */
+    Drain later(Duration by) {
+        try {
+            return new Drain(target, reason, since, until.map(end -> end.plus(by)), forced, this.by);
+        } catch (DateTimeException | ArithmeticException beyondTime) {
+            return this;
+        }
     }
 
     /** Whether its time is over at that instant. */

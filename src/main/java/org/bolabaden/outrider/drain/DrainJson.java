@@ -46,10 +46,20 @@ public final class DrainJson {
                 Instant.parse(node.path("since").asText()));
     }
 
+    /**
+     * Reads what the clock showed on the node whose drains these are. Earlier releases do not tell.
+     *
+     * @throws java.time.DateTimeException when it is no time
+     */
+    public static DrainClock readClock(JsonNode node) {
+        return text(node, "clock").map(Instant::parse).map(DrainClock::showing).orElse(DrainClock.OURS);
+    }
+
     /** Writes what operators said on a node: its {@code drains}, and what they {@code undrained}. */
     public static void write(LocalDrains own, ObjectNode node) {
         ArrayNode drains = node.putArray("drains");
         own.drains().all().forEach(drain -> write(drain, drains.addObject()));
+        own.clock().shown().ifPresent(time -> node.put("clock", time.toString()));
         ArrayNode undrained = node.putArray("undrained");
         own.revoked().stream()
                 .sorted(Comparator.comparing(DrainId::toString))

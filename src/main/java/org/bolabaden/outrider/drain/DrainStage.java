@@ -2,6 +2,7 @@ package org.bolabaden.outrider.drain;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -23,27 +24,60 @@ public final class DrainStage {
     private final Supplier<? extends DrainSource> others;
     private final EventSink events;
     private final InstantSource clock;
+    private final Supplier<Duration> steps;
     private final Object changing = new Object();
     private final BackgroundWriter disk = new BackgroundWriter("drains-file");
     // Written by whoever changes it; what is over may still be in it, until a plan looks.
-    private volatile LocalDrains own;
+    private volatile Held held;
     // Guarded by changing.
     private final StateFile kept;
 
-    /** A stage that knows what was drained before. */
+    /**
+     * This node's drains.
+     *
+     * @param steps how far the clock had been set when their ends were right
+     */
+    private record Held(LocalDrains own, Duration steps) {
+        /** The same after the clock was set: the ends move with it, so that each drain lasts as long as it was asked to. */
+        Held after(Duration now) {
+            Duration step = now.minus(steps);
+            return DrainClock.isNegligible(step)
+                    ? this
+                    : new Held(
+                            own.with(own.drains().later(Duration.ofSeconds(Math.round(step.toMillis() / 1e3)))), now);
+        }
+    }
+
+    /** A stage that knows what was drained before, with a clock that is never set. */
     public DrainStage(
             Path stateDirectory,
             NodeName self,
             Supplier<? extends DrainSource> others,
             EventSink events,
             InstantSource clock) {
+        this(stateDirectory, self, others, events, clock, () -> Duration.ZERO);
+    }
+
+    /**
+     * A stage that knows what was drained before.
+     *
+     * @param steps how far the clock has been set forward so far: {@link ClockSteps}
+     */
+    public DrainStage(
+            Path stateDirectory,
+            NodeName self,
+            Supplier<? extends DrainSource> others,
+            EventSink events,
+            InstantSource clock,
+            Supplier<Duration> steps) {
+        this.steps = steps;
         this.file = DrainFile.in(stateDirectory);
         this.self = self;
         this.others = others;
         this.events = events;
         this.clock = clock;
         this.kept = new StateFile(events, "a restart now would not know what is drained");
-        this.own = read();
+        this.held = new Held(read(), steps.get());
     }
 
     private LocalDrains read() {
@@ -71,25 +105,25 @@ public final class DrainStage {
 
     private Drains inForce(Instant now) {
         DrainSource elsewhere = others.get();
-        return own.drains()
+        return own().drains()
                 .without(elsewhere.revoked())
-                .and(elsewhere.made().without(own.revoked()).without(elsewhere.revoked()))
+                .and(elsewhere.made().without(own().revoked()).without(elsewhere.revoked()))
                 .at(now);
     }
 
     /** The same, after those are ended whose time is over, and those that were ended elsewhere. */
     public Drains settle(Instant now) {
-        if (!own.equals(settled(now))) {
+        if (isUnsettled(now)) {
             synchronized (changing) {
-                List<Drain> over = own.drains().overAt(now);
-                Drains before = own.drains();
+                List<Drain> over = own().drains().overAt(now);
+                Drains before = own().drains();
                 keep(settled(now));
                 over.forEach(drain -> tell(
                         "drain_ended",
                         drain.target(),
                         drain.target() + " expired at " + drain.until().orElse(now)));
                 before.at(now).all().stream()
-                        .filter(drain -> !own.drains().all().contains(drain))
+                        .filter(drain -> !own().drains().all().contains(drain))
                         .forEach(drain -> tell(
                                 "drain_ended",
                                 drain.target(),
@@ -101,20 +135,24 @@ public final class DrainStage {
 
     /** Returns what {@link #settle} returns, and leaves its work to another thread. Never blocks. */
     public Drains settleSoon(Instant now) {
-        if (!own.equals(settled(now))) {
+        if (isUnsettled(now)) {
             disk.submit(() -> settle(now));
         }
         return inForce(now);
     }
 
+    private boolean isUnsettled(Instant now) {
+        return !held.own().equals(settled(now));
+    }
+
     private LocalDrains settled(Instant now) {
         DrainSource elsewhere = others.get();
-        return own.with(own.drains().at(now).without(elsewhere.revoked())).keeping(elsewhere);
+        return own().with(own().drains().at(now).without(elsewhere.revoked())).keeping(elsewhere);
     }
 
     /** What operators said on this node. Never blocks. */
     public LocalDrains own() {
-        return own;
+        return held.after(steps.get()).own();
     }
 
     /**
@@ -130,9 +168,9 @@ public final class DrainStage {
                 throw new DrainRefusedException(target, loss);
             }
             Optional<Drain> before =
-                    own.drains().at(now).without(others.get().revoked()).of(target);
+                    own().drains().at(now).without(others.get().revoked()).of(target);
             Drain drain = wish.begin(target, self, now, before);
-            keep(own.with(own.drains().with(drain)));
+            keep(own().with(own().drains().with(drain)));
             tell(
                     "drain_started",
                     target,
@@ -167,7 +205,7 @@ public final class DrainStage {
             List<Drain> ended = inForce(clock.instant()).all().stream()
                     .filter(drain -> drain.target().equals(target))
                     .toList();
-            LocalDrains next = own.with(own.drains().without(target));
+            LocalDrains next = own().with(own().drains().without(target));
             for (Drain drain : ended) {
                 next = drain.by().equals(self) ? next : next.and(drain.id());
             }
@@ -184,15 +222,16 @@ public final class DrainStage {
     }
 
     private void keep(LocalDrains next) {
+        Held now = new Held(next, steps.get());
         kept.write(() -> file.write(next));
-        own = next;
+        held = now;
     }
 
     /** Writes what the disk refused, if it did. */
     public void retryFailedWrite() {
         synchronized (changing) {
             if (kept.isBehind()) {
-                keep(own);
+                keep(own());
             }
         }
     }

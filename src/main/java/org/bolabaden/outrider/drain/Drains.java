@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.drain;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,6 +67,11 @@ public record Drains(List<Drain> all) {
             union = union.with(drain);
         }
         return union;
+    }
+
+    /** The same, each ending so much later. */
+    Drains later(Duration by) {
+        return new Drains(all.stream().map(drain -> drain.later(by)).toList());
     }
 
     /** Those whose time is not over at that instant. */

@@ -1,5 +1,7 @@
 package org.bolabaden.outrider.drain;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -9,13 +11,39 @@ import java.util.stream.Collectors;
  *
  * @param drains those that were made here
  * @param revoked those made elsewhere that were ended here
+ * @param clock which one the ends of the drains go by
  */
-public record LocalDrains(Drains drains, Set<DrainId> revoked) {
+public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainClock clock) {
     /** Nothing was said. */
     public static final LocalDrains NONE = new LocalDrains(Drains.NONE, Set.of());
 
     public LocalDrains {
         revoked = Set.copyOf(revoked);
+    }
+
+    /** Those that go by this node's clock. */
+    public LocalDrains(Drains drains, Set<DrainId> revoked) {
+        this(drains, revoked, DrainClock.OURS);
+    }
+
+    /** The same as peers are told it: with the time, if a drain has an end. Without one, the report does not change each second. */
+    public LocalDrains toldAt(Instant now) {
+        return drains.all().stream().anyMatch(drain -> drain.until().isPresent())
+                ? new LocalDrains(drains, revoked, DrainClock.showing(now.truncatedTo(ChronoUnit.SECONDS)))
+                : this;
+    }
+
+    /**
+     * What a peer told, with the ends by this node's clock.
+     *
+     * @param earlier what this method made of the peer's last report
+     */
+    public LocalDrains heardAt(Instant now, LocalDrains earlier) {
+        if (clock.shown().isEmpty()) {
+            return this;
+        }
+        DrainClock here = clock.comparedWith(now, earlier.clock);
+        return new LocalDrains(drains.later(here.moved()), revoked, here);
     }
 
     /** The same, with these drains. */

@@ -190,6 +190,38 @@ public record NodeReport(
                 vouched);
     }
 
+    /**
+     * The same, with the ends of its drains by this node's clock.
+     *
+     * @param earlier what this method made of the node's last report
+     */
+    NodeReport heardAt(Instant now, Optional<NodeReport> earlier) {
+        return with(drains.heardAt(now, earlier.map(NodeReport::drains).orElse(LocalDrains.NONE)));
+    }
+
+    /** The same as it is passed on: with the time by which the ends of its drains go here. */
+    public NodeReport toldAt(Instant now) {
+        return with(drains.toldAt(now));
+    }
+
+    private NodeReport with(LocalDrains other) {
+        return new NodeReport(
+                node,
+                software,
+                registry,
+                loaded,
+                isolated,
+                backends,
+                notUp,
+                other,
+                left,
+                sees,
+                offers,
+                containers,
+                deadProxies,
+                vouched);
+    }
+
     /** The same, of the node by the name that is known here. */
     NodeReport of(NodeName known) {
         return new NodeReport(

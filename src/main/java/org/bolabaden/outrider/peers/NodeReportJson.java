@@ -168,7 +168,7 @@ public final class NodeReportJson {
         for (JsonNode one : bounded(root.path("undrained"))) {
             revoked.add(DrainJson.readId(one));
         }
-        return new LocalDrains(new Drains(drains), revoked);
+        return new LocalDrains(new Drains(drains), revoked, DrainJson.readClock(root));
     }
 
     private static Map<DrainId, RemainingSessions> left(JsonNode list) {

@@ -75,16 +75,7 @@ public record Peer(
 
     Peer answered(Optional<NodeReport> news, Instant now) {
         Peer heard = new Peer(
-                node,
-                url,
-                contact,
-                since,
-                0,
-                Optional.of(now),
-                fault,
-                news.or(() -> view),
-                sentToken,
-                Optional.empty());
+                node, url, contact, since, 0, Optional.of(now), fault, latest(news, now), sentToken, Optional.empty());
         return heard.become(Contact.UP, now, 0, Optional.empty());
     }
 
@@ -98,7 +89,7 @@ public record Peer(
                 failures,
                 Optional.of(now),
                 fault,
-                news.or(() -> view),
+                latest(news, now),
                 sentToken,
                 Optional.of(by));
         return failures == 0 ? this : heard.become(Contact.UP, now, failures, fault);
@@ -118,6 +109,10 @@ public record Peer(
     /** Whether its last answer to this node's own question was good. */
     public boolean answersDirectly() {
         return up() && failures == 0;
+    }
+
+    private Optional<NodeReport> latest(Optional<NodeReport> news, Instant now) {
+        return news.map(report -> report.heardAt(now, view)).or(() -> view);
     }
 
     private Peer become(Contact next, Instant now, int misses, Optional<String> why) {

@@ -21,6 +21,7 @@ import org.bolabaden.outrider.discovery.DiscoveryStage;
 import org.bolabaden.outrider.distribution.DistributionStage;
 import org.bolabaden.outrider.dns.update.PublicRecords;
 import org.bolabaden.outrider.docker.ContainerStage;
+import org.bolabaden.outrider.drain.ClockSteps;
 import org.bolabaden.outrider.drain.DrainStage;
 import org.bolabaden.outrider.haproxy.EarlierRelease;
 import org.bolabaden.outrider.haproxy.HaproxyMetrics;
@@ -170,7 +171,8 @@ class SidecarWiring {
         primaries.connect(addresses, planner::replan);
         PeerStage peers = new PeerStage(vertx, state, events, clock);
         watch.connect(engine, () -> peers.fleet().vouched(), peers::publishSoon);
-        DrainStage drains = new DrainStage(state, settings.node(), peers::fleet, events, clock);
+        DrainStage drains = new DrainStage(
+                state, settings.node(), peers::fleet, events, clock, new ClockSteps(clock, System::nanoTime));
         HealthEventReporter healthEvents = new HealthEventReporter(events, services, drains::inForce, health, clock);
         PublicRecords records = new PublicRecords(
                 new PublicRecords.Seams(

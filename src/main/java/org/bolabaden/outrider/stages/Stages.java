@@ -172,7 +172,7 @@ public record Stages(
                 registry.running().at(),
                 health.isolation().map(Isolation::reason),
                 health.snapshot(),
-                drains.own(),
+                drains.own().toldAt(Instant.now()),
                 RemainingSessionsCounter.of(drains.inForce(), running.registry(), this::busy),
                 peers.fleet());
         return report.offering(discovery.own(), containers.own(), deadProxies()).vouching(discovery.vouched());

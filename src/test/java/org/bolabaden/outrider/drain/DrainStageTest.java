@@ -19,6 +19,8 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.TestBackends;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DrainStageTest {
     private static final NodeName HERE = new NodeName("here");
@@ -50,6 +52,22 @@ class DrainStageTest {
 
     private static DrainImpact.World oneUp() {
         return new DrainImpact.World(TestBackends.registry(TestBackends.service(ONE, TWO)), ONE.id()::equals, Set.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {40, -40})
+    void aDrainLastsAsLongAsAskedThoughTheClockIsSetMeanwhile(int minutes) throws Exception {
+        DrainStage stage = new DrainStage(
+                state, HERE, () -> Peers.NONE, events::add, () -> now, new ClockSteps(() -> now, () -> 0));
+        stage.add(NODE1, HALF_AN_HOUR, bothUp());
+
+        now = now.plus(Duration.ofMinutes(minutes));
+
+        Instant end = now.plus(Duration.ofMinutes(30));
+        assertThat(stage.inForce().nextEnd(now)).contains(end);
+        assertThat(stage.settle(now).nextEnd(now)).contains(end);
+        assertThat(stage().inForce().nextEnd(now)).as("after a restart").contains(end);
+        assertThat(events).extracting(Event::name).containsExactly("drain_started");
     }
 
     @Test

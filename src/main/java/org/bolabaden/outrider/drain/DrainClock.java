@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.drain;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Which clock the ends of a node's drains go by. A node that has a drain with an end tells its peers what its clock shows, and each peer
+ * moves the ends by the difference to its own clock. So the drain ends on time there even if its maker is switched off by then.
+ *
+ * @param shown the maker's time when it told of the drains; empty once the ends go by this node's clock
+ * @param moved how much later the ends are here than the maker said
+ */
+public record DrainClock(Optional<Instant> shown, Duration moved) {
+    /** The ends go by this node's clock, as they were made. */
+    public static final DrainClock OURS = new DrainClock(Optional.empty(), Duration.ZERO);
+
+    /** A report may be some seconds old when it arrives, so a smaller difference says nothing about the clocks. */
+    static final Duration TOLERANCE = Duration.ofSeconds(5);
+
+    /** The clock of a node that shows that time. */
+    public static DrainClock showing(Instant time) {
+        return new DrainClock(Optional.of(time), Duration.ZERO);
+    }
+
+    /** How far the ends have to move now. The earlier answer stays while it is near enough, so the ends do not change with each report. */
+    DrainClock comparedWith(Instant now, DrainClock earlier) {
+        Duration behind =
+                Duration.ofSeconds(Duration.between(shown.orElse(now), now).toSeconds());
+        if (isNegligible(behind.minus(earlier.moved))) {
+            return new DrainClock(Optional.empty(), earlier.moved);
+        }
+        return isNegligible(behind) ? OURS : new DrainClock(Optional.empty(), behind);
+    }
+
+    static boolean isNegligible(Duration difference) {
+        return difference.abs().compareTo(TOLERANCE) <= 0;
+    }
+}
