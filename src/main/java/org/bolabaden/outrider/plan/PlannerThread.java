@@ -38,8 +38,21 @@ public final class PlannerThread implements AutoCloseable {
     private final AtomicReference<@Nullable ReplanRequest> next = new AtomicReference<>();
     private final Worker worker;
     private volatile Consumer<ReplanRequest> make = request -> {};
-    private volatile Optional<Instant> due = Optional.empty();
+    private volatile Optional<Due> due = Optional.empty();
     private long madeByTime = System.nanoTime() - PACE.toNanos();
+
+    /**
+     * When the next plan is due.
+     *
+     * @param after how far away that was when it was said
+     */
+    private record Due(Instant at, Duration after, long saidNanos) {
+        /** By the clock or by the time that has passed, whichever says less: a clock that is set back must not prolong a drain. */
+        Duration left() {
+            return Collections.min(
+                    List.of(Duration.between(Instant.now(), at), after.minusNanos(System.nanoTime() - saidNanos)));
+        }
+    }
 
     /** Makes nothing before its {@link #start}. */
     public PlannerThread(EventSink events) {
@@ -79,7 +92,7 @@ public final class PlannerThread implements AutoCloseable {
      * no more.
      */
     public void replanAt(Optional<Instant> time) {
-        due = time;
+        due = time.map(at -> new Due(at, Duration.between(Instant.now(), at), System.nanoTime()));
         worker.wake();
     }
 
@@ -109,7 +122,7 @@ public final class PlannerThread implements AutoCloseable {
 
     /** As the clock says now: one that is put forward, or a machine that slept, makes a plan late by a turn at the most. */
     private Duration untilDue() {
-        Duration left = due.map(time -> Duration.between(Instant.now(), time)).orElse(LONGEST_TURN);
+        Duration left = due.map(Due::left).orElse(LONGEST_TURN);
         Duration rest = PACE.minusNanos(System.nanoTime() - madeByTime);
         return Collections.min(List.of(LONGEST_TURN, Collections.max(List.of(left, rest))));
     }

@@ -156,7 +156,7 @@ class ClockJumpIT {
     }
 
     @Test
-    void aDrainThatEndsDoesSoByTheWallClock() throws Exception {
+    void aDrainLastsAsLongAsAsked() throws Exception {
         assertThat(drain("site/" + two.endpoint(), "{\"for\": \"2h\"}")).isEqualTo(200);
 
         jump(Duration.ofHours(-24));
@@ -165,6 +165,10 @@ class ClockJumpIT {
 
         jump(Duration.ofHours(3));
         awaitJump(Duration.ofHours(3));
+        assertThat(isDrained("site/" + two.endpoint())).isTrue();
+
+        assertThat(drain("site/" + two.endpoint(), "{\"for\": \"4s\"}")).isEqualTo(200);
+        jump(Duration.ofHours(-24));
         await().atMost(Sidecar.PATIENCE).until(() -> !isDrained("site/" + two.endpoint()));
         awaitAnswerers("one", "two");
         sidecar.awaitEvent("drain_ended", event -> event.path("reason").asText().contains("expired"));
