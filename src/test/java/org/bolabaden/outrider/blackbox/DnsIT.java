@@ -312,6 +312,32 @@ class DnsIT {
     }
 
     @Test
+    void aCloneIsReportedOnBothMachinesAndTakesNoRecordAndItsOwnGoesWithIt() throws Exception {
+        Sidecar original = node(1, "").start();
+        awaitRecords(own(1));
+        Sidecar clone = node(2, "");
+        clone.write(
+                "watcher.yaml",
+                Files.readString(clone.directory().resolve("watcher.yaml")).replace("node: node2", "node: node1"));
+
+        clone.start();
+
+        for (Sidecar machine : List.of(original, clone)) {
+            machine.awaitEvent(
+                    "dns_refused", event -> event.path("reason").asText().contains("two machines are called node1"));
+        }
+        assertThat(api.of(NAME))
+                .extracting(record -> record.replaceFirst(" .*", ""))
+                .containsExactlyInAnyOrder("203.0.113.1", "203.0.113.2");
+
+        clone.stop();
+
+        awaitRecords(own(1));
+        awaitState(original, "published");
+        assertThat(api.everEmpty()).isEmpty();
+    }
+
+    @Test
     void stoppingLeavesTheRecordsAndANewAddressReplacesTheOld() throws Exception {
         Sidecar one = node(1, "").start();
         awaitRecords(own(1));
@@ -322,7 +348,7 @@ class DnsIT {
                 Files.readString(one.directory().resolve("watcher.yaml")).replace("203.0.113.1", "203.0.113.77"));
         Artefact.Ended plan = Artefact.runIn(one.directory(), "dns", "plan");
         assertThat(plan.exit()).isEqualTo(1);
-        assertThat(plan.out()).contains("would update www.example.org A 203.0.113.1 to 203.0.113.77");
+        assertThat(plan.out()).contains("would create www.example.org A 203.0.113.77");
         assertThat(api.of(NAME)).containsExactly(own(1));
         one.start();
 

@@ -12,6 +12,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.dns.DnsStatus;
+import org.bolabaden.outrider.dns.Namesakes;
 import org.bolabaden.outrider.http.HttpCaller;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
@@ -37,6 +38,8 @@ public final class PublicRecords implements Stage {
     private final EventSink events;
     private final InstantSource clock;
     private final DnsCounts counts;
+    // It outlives a change of the settings, after which the earlier address is still known as ours.
+    private final Namesakes namesakes = new Namesakes();
     private volatile @Nullable RecordUpdater keeper;
 
     /**
@@ -95,6 +98,7 @@ public final class PublicRecords implements Stage {
                 seams,
                 new RecordUpdater.Tools(
                         Zone.of(settings.get(), environment, web),
+                        namesakes,
                         new AddressFinder(web),
                         settings.get().withdrawal().edge().map(check -> new ProxyHealthCheck(check, vertx, events)),
                         events,

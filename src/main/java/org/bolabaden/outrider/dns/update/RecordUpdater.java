@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.dns.Change;
 import org.bolabaden.outrider.dns.DesiredRecord;
 import org.bolabaden.outrider.dns.DnsStatus;
+import org.bolabaden.outrider.dns.Namesakes;
 import org.bolabaden.outrider.dns.ProviderBackoff;
 import org.bolabaden.outrider.dns.SetPlan.Standing;
 import org.bolabaden.outrider.observe.Event;
@@ -35,6 +36,8 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     private static final Duration LONGEST_TURN = Duration.ofMinutes(15);
     // Echo services are other people's: asked in every fifth interval, and sooner while they do not agree.
     private static final int INTERVALS_AN_ADDRESS_HOLDS = 5;
+    // With a short interval, the look itself takes longer than the rest.
+    private static final Duration LEAST_REST_OF_OTHERS = Duration.ofSeconds(3);
     private static final double SPREAD = 0.1;
 
     private final DnsSettings settings;
@@ -53,6 +56,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     /** What it works with. */
     record Tools(
             Zone zone,
+            Namesakes namesakes,
             AddressFinder finder,
             Optional<ProxyHealthCheck> edge,
             EventSink events,
@@ -119,6 +123,12 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
                         settings.names().size(), Math.max(seen, seams.nodes().getAsInt()));
     }
 
+    /** How long another machine with these settings may take to look at the zone: its rest between two looks, and half as much again. */
+    private Duration timeToAnswer() {
+        Duration rest = Collections.max(List.of(settings.interval(), leastPause(), LEAST_REST_OF_OTHERS));
+        return rest.plus(rest.dividedBy(2));
+    }
+
     private Duration look() throws InterruptedException {
         findAddresses();
         try {
@@ -126,6 +136,8 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
                             tools.zone(),
                             settings.names(),
                             () -> situation().wanted(seams.node(), settings, addresses),
+                            (wanted, observed) -> tools.namesakes()
+                                    .plan(wanted, observed, tools.clock().instant(), timeToAnswer()),
                             this)
                     .run());
         } catch (ZoneException failed) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.dns.DesiredRecord;
 import org.bolabaden.outrider.dns.DnsStatus;
+import org.bolabaden.outrider.dns.Namesakes;
 import org.bolabaden.outrider.http.HttpCaller;
 import org.bolabaden.outrider.registry.DnsSettings;
 import org.bolabaden.outrider.registry.DnsSettings.RecordType;
@@ -34,8 +35,11 @@ public final class ZonePreview {
                 ? ProxyHealthCheck.fault(settings.withdrawal().edge().get(), ProxyHealthCheck.web(vertx))
                 : Optional.empty();
         RecordInput situation = new RecordInput(drained, edge, Set.of());
-        List<DnsStatus.OfSet> sets =
-                ZoneUpdate.look(zone, settings.names(), situation.wanted(node, settings, addresses));
+        List<DnsStatus.OfSet> sets = ZoneUpdate.look(
+                zone,
+                settings.names(),
+                situation.wanted(node, settings, addresses),
+                (wanted, observed) -> new Namesakes().plan(wanted, observed, Instant.now(), settings.interval()));
         return new DnsStatus(
                 zone.toString(), sets, Optional.of(Instant.now()), Optional.empty(), Optional.empty(), edge);
     }

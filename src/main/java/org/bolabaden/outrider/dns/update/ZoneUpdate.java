@@ -11,13 +11,17 @@ import org.bolabaden.outrider.dns.DesiredRecord;
 import org.bolabaden.outrider.dns.DesiredRecords;
 import org.bolabaden.outrider.dns.DnsStatus;
 import org.bolabaden.outrider.dns.SetPlan;
-import org.bolabaden.outrider.dns.ZonePlanner;
 import org.bolabaden.outrider.dns.ZoneRecord;
 
 /** Reads the zone, changes it, and reads it again, until there is nothing to change. */
-record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted, Witness witness) {
+record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted, Planning planning, Witness witness) {
     // Announce, withdraw, look; and some more, for nodes that get in each other's way.
     private static final int MOST_READINGS = 10;
+
+    /** Says what to change. */
+    interface Planning {
+        List<SetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed);
+    }
 
     /** Is told what happens, as it happens. */
     interface Witness {
@@ -40,7 +44,7 @@ record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted
             if (Thread.interrupted()) {
                 throw new InterruptedException("these records are kept no more");
             }
-            List<DnsStatus.OfSet> sets = look(zone, names, wanted.get());
+            List<DnsStatus.OfSet> sets = look(zone, names, wanted.get(), planning);
             witness.read(sets);
             List<Change> changes =
                     sets.stream().flatMap(set -> set.plan().changes().stream()).toList();
@@ -54,10 +58,10 @@ record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted
     }
 
     /** The zone as it is, and what is planned for it; nothing is changed. */
-    static List<DnsStatus.OfSet> look(Zone zone, List<String> names, DesiredRecords wanted)
+    static List<DnsStatus.OfSet> look(Zone zone, List<String> names, DesiredRecords wanted, Planning planning)
             throws ZoneException, InterruptedException {
         List<ZoneRecord> observed = zone.records(names);
-        return ZonePlanner.plan(wanted, observed).stream()
+        return planning.plan(wanted, observed).stream()
                 .map(plan -> plan.beside(zone.aliases()))
                 .map(plan -> new DnsStatus.OfSet(plan, address(wanted, plan), of(plan, observed)))
                 .toList();

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.dns.DesiredRecords;
 import org.bolabaden.outrider.dns.DnsStatus;
 import org.bolabaden.outrider.dns.OwnerTag;
 import org.bolabaden.outrider.dns.RecordKey;
+import org.bolabaden.outrider.dns.ZonePlanner;
 import org.bolabaden.outrider.dns.ZoneRecord;
 import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.registry.DnsSettings.RecordType;
@@ -206,8 +207,8 @@ class Rfc2136ZoneTest {
                         name -> new RecordKey(name, RecordType.A),
                         name -> new DesiredRecord.Present(InetAddress.ofLiteral("203.0.113.5"))));
 
-        List<DnsStatus.OfSet> sets =
-                ZoneUpdate.look(zone(), names, new DesiredRecords("node1", wishes, 60, false, false, Set.of()));
+        List<DnsStatus.OfSet> sets = ZoneUpdate.look(
+                zone(), names, new DesiredRecords("node1", wishes, 60, false, false, Set.of()), ZonePlanner::plan);
 
         assertThat(sets).extracting(set -> set.plan().standing().word()).containsExactly("refused", "changing");
         assertThat(sets.getFirst().plan().reason()).contains("CNAME");

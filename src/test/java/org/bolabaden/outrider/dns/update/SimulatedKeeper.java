@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.dns.Change;
 import org.bolabaden.outrider.dns.DesiredRecords;
 import org.bolabaden.outrider.dns.DnsStatus;
+import org.bolabaden.outrider.dns.ZonePlanner;
 
 /** One look of the product's keeper of records at a simulated zone. */
 public final class SimulatedKeeper {
@@ -32,7 +33,7 @@ public final class SimulatedKeeper {
             }
         };
         try {
-            new ZoneUpdate(zone, names, wanted, nobody).run();
+            new ZoneUpdate(zone, names, wanted, ZonePlanner::plan, nobody).run();
             return Outcome.SETTLED;
         } catch (ZoneException failed) {
             return Outcome.FAILED;
