@@ -26,6 +26,9 @@ final class CheckScheduler {
     private final DueQueue<TimedTask> deadlines = new DueQueue<>();
     private final ConcurrencyLimit sockets;
     private final ConcurrencyLimit processes = new ConcurrencyLimit(CommandCheck.MOST);
+    /** Why checks wait, if that is for the limit of open files and not for {@code max_concurrent}. */
+    private final Optional<String> fewDescriptors;
+
     private final ProbeLoop host;
     private final CheckNames names;
     private final ResultDispatcher reports;
@@ -45,7 +48,11 @@ final class CheckScheduler {
             Commands commands,
             ResultDispatcher reports,
             ResourceLimits limits) {
-        this.sockets = new ConcurrencyLimit(maxConcurrent);
+        int budget = DescriptorBudget.ofThisProcess();
+        this.sockets = new ConcurrencyLimit(Math.min(maxConcurrent, budget));
+        this.fewDescriptors = budget < maxConcurrent
+                ? Optional.of("the limit of open files leaves room for " + budget + " checks at once, and more are due")
+                : Optional.empty();
         this.host = host;
         this.names = new CheckNames(resolver, proxied, deadlines, host::now, this);
         this.reports = reports;
@@ -129,8 +136,9 @@ final class CheckScheduler {
     /** An exchange is over; null: it passed. */
     void ended(CheckConnection exchange, @Nullable FailureReason failure) {
         deadlines.remove(exchange);
-        sockets.release();
         ScheduledCheck target = exchange.target;
+        sockets.release(target);
+        target.whole().ended(failure != null && failure.isTimeout());
         if (failure != null && limits.mayHaveCaused(exchange, failure)) {
             putOff(target, "cannot read a file: " + failure);
             return;
@@ -139,8 +147,8 @@ final class CheckScheduler {
     }
 
     private void ended(CommandCheck execution, Commands.Result result) {
-        processes.release();
         ScheduledCheck target = execution.target;
+        processes.release(target);
         if (target.underWay != execution) {
             return;
         }
@@ -290,6 +298,9 @@ final class CheckScheduler {
             processes.add(target);
         } else {
             sockets.add(target);
+            if (fewDescriptors.isPresent() && sockets.isCrowded()) {
+                limits.met(fewDescriptors.get(), now);
+            }
         }
     }
 
@@ -323,11 +334,11 @@ final class CheckScheduler {
         try {
             channel = host.sockets().socket(target.address().orElseThrow(), target.plan.overDatagrams());
         } catch (IOException e) {
-            sockets.release();
+            sockets.release(target);
             refused(target, e);
             return;
         } catch (UnsupportedOperationException e) {
-            sockets.release();
+            sockets.release(target);
             // An IPv6 address on a machine without IPv6.
             fail(target, 0, new FailureReason(Kind.UNREACHABLE), target.reported(target.address()));
             return;
@@ -391,7 +402,7 @@ final class CheckScheduler {
         target.underWay = null;
         deadlines.remove(underWay);
         if (underWay instanceof CheckConnection) {
-            sockets.release();
+            sockets.release(target);
         }
         if (underWay instanceof CombinedCheck round) {
             round.open().forEach(this::abort);

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class ScheduledCheck extends DueQueue.Entry {
     // A name may have had others before; then all of them prove themselves again.
     private static final int MOST_ADDRESSES = 32;
+    // As many as take a backend out by default, so that the checks which decide that are not held up.
+    private static final int SILENT_AFTER = 3;
 
     PreparedCheck plan;
     /** Whether it goes on after the check that runs; false: somebody asked once. */
@@ -40,6 +42,11 @@ final class ScheduledCheck extends DueQueue.Entry {
     long startedNanos;
     long dueNanos;
     long dnsNanos;
+    /** Its place in the order of a {@link ConcurrencyLimit}, and whether it waits or runs there among the checks of silent backends. */
+    long arrival;
+
+    boolean amongSilent;
+    private int timeoutsInARow;
     final List<CompletableFuture<ProbeResult>> askers = new ArrayList<>(0);
 
     private Optional<InetSocketAddress> address;
@@ -62,6 +69,8 @@ final class ScheduledCheck extends DueQueue.Entry {
         this.echoOf = echoOf;
         this.partOf = partOf;
         this.address = address;
+        // A backend on the schedule counts as silent until it has answered.
+        timeoutsInARow = regular ? SILENT_AFTER : 0;
     }
 
     /** One more check of the same backend at the same place. */
@@ -74,6 +83,16 @@ final class ScheduledCheck extends DueQueue.Entry {
     /** One of several checks that are one. */
     static ScheduledCheck part(CombinedCheck round, PreparedCheck plan, Optional<InetSocketAddress> address) {
         return new ScheduledCheck(plan, false, null, round, address);
+    }
+
+    /** Notes whether its check took the whole timeout. */
+    void ended(boolean timedOut) {
+        timeoutsInARow = timedOut ? Math.min(SILENT_AFTER, timeoutsInARow + 1) : 0;
+    }
+
+    /** Returns true if its next check will probably take the whole timeout. */
+    boolean isSilent() {
+        return timeoutsInARow >= SILENT_AFTER;
     }
 
     /** Itself, or the whole that it is part of. */

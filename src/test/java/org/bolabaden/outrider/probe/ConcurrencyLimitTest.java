@@ -3,6 +3,9 @@ package org.bolabaden.outrider.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.AddressRule;
 import org.bolabaden.outrider.registry.NodeName;
 import org.junit.jupiter.api.Test;
@@ -37,7 +40,7 @@ class ConcurrencyLimitTest {
         assertThat(admission.next(0)).isNull();
         assertThat(admission.idle(0, LONGEST)).isEqualTo(LONGEST);
 
-        admission.release();
+        admission.release(first);
         assertThat(admission.next(0)).isSameAs(third);
     }
 
@@ -45,12 +48,31 @@ class ConcurrencyLimitTest {
     void oneThatTheSystemRefusedIsTheFirstAfterAPause() {
         all();
         admission.next(0);
-        admission.release();
+        admission.release(first);
         admission.refused(first, 0);
 
         assertThat(admission.next(PAUSE - 1)).isNull();
         assertThat(admission.idle(10, LONGEST)).isEqualTo(PAUSE - 10);
         assertThat(admission.next(PAUSE)).isSameAs(first);
+    }
+
+    @Test
+    void silentBackendsLeaveAPlaceForOneThatAnswersUntilItIsSilentToo() {
+        ConcurrencyLimit sixteen = new ConcurrencyLimit(16);
+        IntStream.range(10, 40).forEach(port -> sixteen.add(target(port)));
+        assertThat(Stream.generate(() -> sixteen.next(0)).takeWhile(Objects::nonNull))
+                .hasSize(15);
+        first.ended(false);
+
+        for (int timeouts = 0; timeouts < 3; timeouts++) {
+            sixteen.add(first);
+            assertThat(sixteen.next(0)).isSameAs(first);
+            sixteen.release(first);
+            first.ended(true);
+        }
+
+        sixteen.add(first);
+        assertThat(sixteen.next(0)).isNull();
     }
 
     @Test

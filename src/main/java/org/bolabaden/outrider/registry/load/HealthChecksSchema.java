@@ -67,7 +67,7 @@ final class HealthChecksSchema {
             "max_concurrent",
             Scalars.wholeNumber("a number of checks", 1, 65_536),
             STANDARD.maxConcurrent(),
-            "Checks at the same time. More have to wait, and do not fail by that.");
+            "Checks at the same time. More have to wait, and do not fail by that. A low limit of open files lowers it.");
     private static final Key<Boolean> PASSIVE = Key.optional(
                     "passive",
                     Scalars.onOrOff(true, false),
