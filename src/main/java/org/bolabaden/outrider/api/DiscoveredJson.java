@@ -4,11 +4,13 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.discovery.ShownRule;
 import org.bolabaden.outrider.discovery.WrittenService;
+import org.bolabaden.outrider.discovery.passthrough.PassedName;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.stages.Stages;
@@ -29,6 +31,7 @@ public final class DiscoveredJson {
      * @param advice what will go wrong beside other nodes as this node's Traefik is set, and what to set
      * @param hops this node's way to each entry point of the other nodes
      * @param unserved the routes of other nodes that this node refuses
+     * @param passed the names of TCP routers and of hosts with client certificates, which nodes pass through unopened
      */
     public record Discovered(
             boolean on,
@@ -39,7 +42,26 @@ public final class DiscoveredJson {
             List<Written> written,
             List<String> advice,
             List<Hop> hops,
-            List<Refused> unserved) {}
+            List<Refused> unserved,
+            List<Passed> passed) {}
+
+    /**
+     * A name that is passed through.
+     *
+     * @param port of the entry point; 443 stands for the one for HTTPS visitors
+     * @param kind {@code tcp} or {@code client_certificate}
+     * @param nodes that have it, this node's first choice first
+     * @param servedBy the node that gets this node's connections for it; absent: none does
+     * @param reason why none does, with the remedy; else empty
+     */
+    public record Passed(
+            String host,
+            int port,
+            String kind,
+            String rule,
+            List<String> nodes,
+            Optional<String> servedBy,
+            String reason) {}
 
     /**
      * How this node passes requests on to one entry point of another node.
@@ -135,7 +157,19 @@ public final class DiscoveredJson {
                                 one.requests().scheme().word(),
                                 one.node().value(),
                                 one.reason()))
-                        .toList());
+                        .toList(),
+                stages.discovery().passed().stream().map(DiscoveredJson::passed).toList());
+    }
+
+    private static Passed passed(PassedName one) {
+        return new Passed(
+                one.name().host(),
+                one.name().port(),
+                one.kind().name().toLowerCase(Locale.ROOT),
+                one.rule(),
+                names(one.nodes()),
+                one.servedBy().map(NodeName::value),
+                one.reason());
     }
 
     private static List<Application> applications(Stages stages) {

@@ -46,9 +46,12 @@ final class DiscoveredCommand extends JsonCommand {
         all.routes()
                 .forEach(route ->
                         out.printf("%s  %s%n", terminal.strong("%-36s".formatted(route.service())), origin(route)));
-        if (all.routes().isEmpty()) {
+        // A sidecar of an earlier release passes nothing through.
+        List<DiscoveredJson.Passed> passed = Objects.requireNonNullElse(all.passed(), List.of());
+        if (all.routes().isEmpty() && passed.isEmpty()) {
             terminal.say("no node offers anything");
         }
+        printPassed(terminal, passed);
         if (!all.atHome().isEmpty()) {
             out.printf("%nThis node's own, which the others do not serve:%n");
             all.atHome().forEach(home -> {
@@ -59,6 +62,26 @@ final class DiscoveredCommand extends JsonCommand {
         // A sidecar of an earlier release has neither.
         printUnserved(terminal, Objects.requireNonNullElse(all.unserved(), List.of()));
         printHops(terminal, Objects.requireNonNullElse(all.hops(), List.of()));
+    }
+
+    private static void printPassed(Terminal terminal, List<DiscoveredJson.Passed> passed) {
+        if (!passed.isEmpty()) {
+            terminal.out().printf("%nPassed through unopened:%n");
+        }
+        passed.forEach(one -> {
+            terminal.out()
+                    .printf(
+                            "%s  %s, for %s%s%n",
+                            terminal.strong("%-36s".formatted(one.host() + ":" + one.port())),
+                            one.servedBy().map(node -> "served by " + node).orElse("not served here"),
+                            one.rule(),
+                            one.servedBy().stream().toList().equals(one.nodes())
+                                    ? ""
+                                    : "; on " + String.join(", ", one.nodes()));
+            if (!one.reason().isEmpty()) {
+                terminal.say("  " + one.reason());
+            }
+        });
     }
 
     private static void printUnserved(Terminal terminal, List<DiscoveredJson.Refused> unserved) {

@@ -14,6 +14,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.passthrough.PassThrough;
+import org.bolabaden.outrider.discovery.passthrough.PassedName;
+import org.bolabaden.outrider.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.discovery.ways.HopProof;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
 import org.bolabaden.outrider.discovery.ways.LinkWatch;
@@ -46,6 +49,7 @@ public final class DiscoveryStage implements Stage {
     private final TraefikPoller traefik;
     private final OwnOffers offers;
     private final HopProver prover;
+    private final PassedNames passed;
     private final NodeAuthorities authorities = new NodeAuthorities();
     private final SharedChallenges challenges;
     private final DrainedContainers drained =
@@ -110,7 +114,21 @@ public final class DiscoveryStage implements Stage {
                 clock);
         this.links = new LinkWatch(offers.links());
         this.traefik = traefik;
-        traefik.discoverWith(offers::take, drained::look);
+        PassedOffers claimed = Optional.ofNullable(offersByNode.get(self))
+                .map(NodeOffers::passed)
+                .orElse(PassedOffers.NONE);
+        this.passed =
+                new PassedNames(new PassThrough(stateDirectory, claimed, worker::wake, events, clock), this::offered);
+        traefik.discoverWith(
+                (config, version, edge, running, tlsChallenge) -> {
+                    // First, so that no offer of this node lacks its TCP routers.
+                    passed.take(config, edge, running, prover.known().resolved());
+                    offers.take(config, version, edge, running, tlsChallenge);
+                },
+                api -> {
+                    drained.look(api);
+                    passed.through().ask(api);
+                });
         this.merged = merge(now, known(now), Optional.empty());
     }
 
@@ -243,10 +261,18 @@ public final class DiscoveryStage implements Stage {
 
     /** What this node tells the others of its Traefik; empty: nothing. */
     public Optional<NodeOffers> own() {
-        return files.get()
-                .settings()
-                .discovery()
-                .flatMap(wanted -> offers.seen().offers());
+        return files.get().settings().discovery().flatMap(wanted -> ownOffers());
+    }
+
+    private Optional<NodeOffers> ownOffers() {
+        return offers.seen().offers().map(own -> own.with(passed.through().offers()));
+    }
+
+    /** What becomes of each name that is passed through, here or elsewhere. */
+    public List<PassedName> passed() {
+        return files.get().settings().discovery().isEmpty()
+                ? List.of()
+                : passed.through().names();
     }
 
     /** What each node said last of its Traefik, this one too. */
@@ -264,10 +290,14 @@ public final class DiscoveryStage implements Stage {
         if (files.get().settings().discovery().isEmpty()) {
             return DiscoveryStatus.OFF;
         }
-        List<String> faults = Stream.of(challenges.fault(), prover.fault(), authoritiesFault)
+        List<String> faults = Stream.of(
+                        challenges.fault(),
+                        prover.fault(),
+                        authoritiesFault,
+                        passed.through().fault())
                 .flatMap(Optional::stream)
                 .toList();
-        return merged.status(offers.seen().home(), traefik.fault(), offers.advice(), faults);
+        return merged.status(passed.home(offers.seen().home()), traefik.fault(), offers.advice(), faults);
     }
 
     /** The least time between two checks of a healthy backend; empty: its own interval. Quick. */
@@ -297,10 +327,13 @@ public final class DiscoveryStage implements Stage {
                 changed.run();
             }
             // After visitors have what is new: a disk may take its time.
+            passed.follow(now, merged.choices());
             if (!latest.equals(written) || kept.isBehind()) {
                 written = latest;
                 kept.write(() -> disk.write(latest));
             }
+        } else {
+            passed.through().withdraw(now.settings().templates());
         }
         return links.pause();
     }
@@ -350,8 +383,7 @@ public final class DiscoveryStage implements Stage {
         heard.get()
                 .forEach((node, said) -> silent.holding(node, said, Optional.ofNullable(all.get(node)), clock.instant())
                         .ifPresentOrElse(held -> all.put(node, held), () -> all.remove(node)));
-        offers.seen()
-                .offers()
+        ownOffers()
                 .ifPresent(held -> all.put(now.registry().nameOf(now.settings().node()), held));
         return all;
     }
@@ -362,12 +394,16 @@ public final class DiscoveryStage implements Stage {
             working = true;
             worker.start();
             prover.worker().start();
+            passed.through().worker().start();
         }
     }
 
     @Override
     public Stream<Heartbeat> heartbeats() {
-        return Stream.of(worker.heartbeat(), prover.worker().heartbeat());
+        return Stream.of(
+                worker.heartbeat(),
+                prover.worker().heartbeat(),
+                passed.through().worker().heartbeat());
     }
 
     @Override
@@ -375,6 +411,7 @@ public final class DiscoveryStage implements Stage {
         worker.close();
         links.close();
         prover.close();
+        passed.through().close();
         challenges.close();
     }
 }

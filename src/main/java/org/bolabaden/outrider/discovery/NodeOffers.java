@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.discovery.ways.Links;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
@@ -21,6 +22,7 @@ import org.bolabaden.outrider.registry.EntryPoints;
  * @param home routers that this node keeps for itself
  * @param readTimeout within which a visitor has to send his request; empty: there is no limit
  * @param facts what decides which hop may be used; empty: the node runs a release that knows the hop by headers alone
+ * @param passed the names that other nodes pass through to it
  */
 public record NodeOffers(
         URI edge,
@@ -30,12 +32,30 @@ public record NodeOffers(
         List<String> closed,
         List<HomeRouter> home,
         Optional<Duration> readTimeout,
-        Optional<EdgeFacts> facts) {
+        Optional<EdgeFacts> facts,
+        PassedOffers passed) {
 
     public NodeOffers {
         routes = List.copyOf(routes);
         closed = List.copyOf(closed);
         home = List.copyOf(home);
+    }
+
+    /** Of a node that has no name to pass through. */
+    public NodeOffers(
+            URI edge,
+            Optional<URI> plainEdge,
+            EntryPoints entryPoints,
+            List<OfferedRoute> routes,
+            List<String> closed,
+            List<HomeRouter> home,
+            Optional<Duration> readTimeout,
+            Optional<EdgeFacts> facts) {
+        this(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, PassedOffers.NONE);
+    }
+
+    NodeOffers with(PassedOffers names) {
+        return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
     }
 
     /** The URL of the entry point for that scheme; empty: the node has none. */
@@ -52,7 +72,15 @@ public record NodeOffers(
 
     NodeOffers with(Links links) {
         return new NodeOffers(
-                edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts.map(known -> known.with(links)));
+                edge,
+                plainEdge,
+                entryPoints,
+                routes,
+                closed,
+                home,
+                readTimeout,
+                facts.map(known -> known.with(links)),
+                passed);
     }
 
     /** How the entry point for that scheme is set; empty: the node has none, or does not say. */

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.passthrough.PassedJson;
+import org.bolabaden.outrider.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.EntryPoints;
@@ -43,6 +45,9 @@ public final class OffersJson {
         ArrayNode home = into.putArray("home");
         offers.home().forEach(router -> write(router, home.addObject()));
         offers.facts().ifPresent(facts -> EdgeFactsJson.write(facts, into.putObject("facts")));
+        if (!offers.passed().equals(PassedOffers.NONE)) {
+            PassedJson.write(offers.passed(), into.putObject("passed"));
+        }
     }
 
     private static boolean isGuarded(OfferedRoute route) {
@@ -83,7 +88,8 @@ public final class OffersJson {
                         Optional.of(Duration.ofSeconds(
                                         from.path("read_timeout_seconds").asInt()))
                                 .filter(Duration::isPositive),
-                        EdgeFactsJson.read(from.path("facts"))));
+                        EdgeFactsJson.read(from.path("facts")),
+                        PassedJson.read(from.path("passed"))));
     }
 
     private static NodeOffers.HomeRouter home(JsonNode from) {

@@ -54,13 +54,19 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, Registr
         HopChoices hops = HopChoices.of(settings, files, known.offers(), known.hops());
         Map<String, HostOffers> hosts = HostOffers.byHost(hops.self(), hops.offers());
         Predicate<String> leaves = host -> leaves(files, host);
+        TcpNames tcp = TcpNames.of(hops.self(), hops.offers(), hosts);
+        List<Unserved> yielded = new ArrayList<>();
         Map<ServiceName, Service> discovered = new LinkedHashMap<>();
         List<SharedRoute> routes = new ArrayList<>();
         List<Unserved> unserved = new ArrayList<>();
         for (SharedRoute shared : SharedRoutes.of(
                 hops.offers(), leaves, host -> files.discovery().of(host).nodes(), now)) {
             List<RouteLeg> legs = new ArrayList<>();
+            tcp.unserved(hops.self(), shared).forEach(yielded::add);
             for (EdgeScheme scheme : EdgeScheme.values()) {
+                if (tcp.take(shared.route().host(), scheme)) {
+                    continue;
+                }
                 RouteLegs choice = new RouteLegs(
                         hops,
                         shared,
@@ -79,12 +85,14 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, Registr
                 .filter(host -> !host.getValue().home().isEmpty() && leaves.test(host.getKey()))
                 .flatMap(host -> new HomeShadows(hops.self(), host.getKey(), host.getValue()).closed());
         List<Forwarding.Closed> closed =
-                distinct(Stream.concat(unserved.stream().map(Unserved::requests), shadows));
+                distinct(Stream.concat(unserved.stream().map(Unserved::requests), shadows)
+                        .filter(one -> !tcp.take(one.host(), one.scheme())));
+        unserved.addAll(yielded);
         return new SharedServices(routes, unserved, with(files, discovered, forwarding(settings, hops, closed, known)));
     }
 
     /** Whether services.yaml leaves the host to discovery. */
-    private static boolean leaves(Registry files, String host) {
+    static boolean leaves(Registry files, String host) {
         return files.discovery().takes(host)
                 && files.services().values().stream()
                         .noneMatch(service -> service.section() == Section.HTTP && service.isCalled(host));

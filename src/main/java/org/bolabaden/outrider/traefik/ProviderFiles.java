@@ -22,7 +22,8 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /** Reads the user's files in the directories to which Outrider writes for Traefik. Not thread-safe. */
 final class ProviderFiles {
-    private static final Set<String> OWN_FILES = Set.of(ApiRouterFile.NAME, "outrider-acme.yaml", "outrider-hop.yaml");
+    private static final Set<String> OWN_FILES =
+            Set.of(ApiRouterFile.NAME, "outrider-acme.yaml", "outrider-hop.yaml", PassedRouters.NAME);
 
     private Map<Path, Optional<String>> texts = Map.of();
     private TraefikConfig config = TraefikConfig.EMPTY;

@@ -5,34 +5,32 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.util.List;
 import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
 
 /** A visitor's connection to a node. It takes any certificate, as a stranger would who wants to get in. */
 final class Connection implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 15_000;
-    private static final SSLSocketFactory TLS = anyCertificate();
 
     private final Socket plain;
     private final Socket socket;
     private final InputStream in;
 
     Connection(NamespaceSockets sockets, String from, String to, Visit visit) throws IOException {
+        this(sockets, from, to, visit, TlsContexts.WITHOUT_CERTIFICATE);
+    }
+
+    Connection(NamespaceSockets sockets, String from, String to, Visit visit, SSLSocketFactory tls) throws IOException {
         plain = sockets.client().socket();
         try {
             plain.setTcpNoDelay(true);
             plain.setSoTimeout(PATIENCE_MILLIS);
             plain.bind(new InetSocketAddress(from, 0));
             plain.connect(new InetSocketAddress(to, visit.port()), PATIENCE_MILLIS);
-            socket = visit.tls() ? secured(plain, visit) : plain;
+            socket = visit.tls() ? secured(plain, visit, tls) : plain;
             in = new BufferedInputStream(socket.getInputStream(), 2048);
         } catch (IOException failed) {
             plain.close();
@@ -52,8 +50,8 @@ final class Connection implements AutoCloseable {
         return in.readNBytes(bytes.length);
     }
 
-    private static Socket secured(Socket plain, Visit visit) throws IOException {
-        SSLSocket socket = (SSLSocket) TLS.createSocket(plain, visit.host(), visit.port(), true);
+    private static Socket secured(Socket plain, Visit visit, SSLSocketFactory tls) throws IOException {
+        SSLSocket socket = (SSLSocket) tls.createSocket(plain, visit.host(), visit.port(), true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setServerNames(List.of(new SNIHostName(visit.host())));
         // With two groups the JDK computes two keys for each handshake.
@@ -61,28 +59,6 @@ final class Connection implements AutoCloseable {
         socket.setSSLParameters(parameters);
         socket.startHandshake();
         return socket;
-    }
-
-    private static SSLSocketFactory anyCertificate() {
-        TrustManager trusting = new X509TrustManager() {
-            @Override
-            public void checkClientTrusted(X509Certificate[] chain, String kind) {}
-
-            @Override
-            public void checkServerTrusted(X509Certificate[] chain, String kind) {}
-
-            @Override
-            public X509Certificate[] getAcceptedIssuers() {
-                return new X509Certificate[0];
-            }
-        };
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {trusting}, null);
-            return context.getSocketFactory();
-        } catch (GeneralSecurityException failed) {
-            throw new IllegalStateException(failed);
-        }
     }
 
     @Override

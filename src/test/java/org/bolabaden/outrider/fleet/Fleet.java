@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
 
@@ -39,6 +40,7 @@ public final class Fleet implements AutoCloseable {
     private final Map<Source, Visitor> visitors = new EnumMap<>(Source.class);
     private final Thread closeAtExit = new Thread(this::stopAll);
     private Pki.Issued certificate;
+    private SSLSocketFactory certified;
 
     /** That many nodes, with a certificate for {@code *.example.org}. No Traefik, HAProxy or Outrider runs yet. */
     public Fleet(Path directory, int count) throws IOException {
@@ -133,7 +135,15 @@ public final class Fleet implements AutoCloseable {
 
     /** A further visitor, for another thread; the test closes it. */
     public Visitor newVisitor(Source source) {
-        return new Visitor(visitorSockets, source.address());
+        return new Visitor(visitorSockets, source.address(), this::certified);
+    }
+
+    /** TLS with a certificate of the fleet's authority, for visitors and for containers. */
+    synchronized SSLSocketFactory certified() {
+        if (certified == null) {
+            certified = TlsContexts.presenting(pki.issue("visitor", "DNS:*.example.org"));
+        }
+        return certified;
     }
 
     public Path directory() {

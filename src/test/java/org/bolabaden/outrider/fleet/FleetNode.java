@@ -2,16 +2,21 @@ package org.bolabaden.outrider.fleet;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.blackbox.Namespaces;
 
 /** One host with a private and a public address. Its applications and its login server run from the beginning. */
 public final class FleetNode {
+    private static final int TLS_PORT = 9043;
+
+    private final Fleet fleet;
     private final String name;
     private final int number;
     private final Path directory;
@@ -22,8 +27,10 @@ public final class FleetNode {
     private final NodeTraefik traefik;
     private final NodeHaproxy haproxy;
     private final NodeOutrider outrider;
+    private boolean speaksTls;
 
     FleetNode(Fleet fleet, String name, int number) throws IOException {
+        this.fleet = fleet;
         this.name = name;
         this.number = number;
         directory = fleet.directory().resolve(name);
@@ -88,6 +95,20 @@ public final class FleetNode {
     /** The same application at another port, which the test can stop by itself. */
     public WebServer serveContainers(int port) {
         return serve(port, applications);
+    }
+
+    /** The port at which the containers speak TLS themselves, from the first call on. */
+    synchronized int tlsPort() {
+        try {
+            if (!speaksTls) {
+                servers.add(new WebServer(
+                        sockets, new InetSocketAddress(TLS_PORT), applications, Optional.of(fleet.certified())));
+                speaksTls = true;
+            }
+            return TLS_PORT;
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     /** A server of the test's own at that port of all the node's addresses. */

@@ -5,6 +5,7 @@ import java.util.TreeMap;
 
 /** A request that a visitor sends. Its path goes out as it is written. */
 public record Visit(String method, boolean tls, String host, int port, String path, Map<String, String> headers) {
+    private static final String CERTIFICATE = "X-With-Certificate";
     /** A GET of a URL such as {@code https://shop.example.org/cart}. */
     public static Visit of(String url) {
         boolean tls = url.startsWith("https://");
@@ -27,6 +28,15 @@ public record Visit(String method, boolean tls, String host, int port, String pa
     /** With the session of the {@link LoginServer} and the password for basicAuth. */
     public Visit loggedIn() {
         return with("Cookie", LoginServer.SESSION).with("Authorization", LoginServer.BASIC_LOGIN);
+    }
+
+    /** On a connection that presents the visitors' client certificate. A header says so, and so a report of the visit does. */
+    public Visit withCertificate() {
+        return with(CERTIFICATE, "yes");
+    }
+
+    boolean hasCertificate() {
+        return headers.containsKey(CERTIFICATE);
     }
 
     HttpMessage message() {

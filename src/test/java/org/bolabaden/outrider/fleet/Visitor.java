@@ -8,14 +8,22 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLSocketFactory;
 
 /** A client with one source address. It keeps a connection for each node and host, as a browser does. For one thread at a time. */
 public final class Visitor implements AutoCloseable {
     private final NamespaceSockets sockets;
     private final String address;
+    private final Supplier<SSLSocketFactory> certified;
     private final Map<String, Connection> kept = new HashMap<>();
 
     Visitor(NamespaceSockets sockets, String address) {
+        this(sockets, address, () -> TlsContexts.WITHOUT_CERTIFICATE);
+    }
+
+    Visitor(NamespaceSockets sockets, String address, Supplier<SSLSocketFactory> certified) {
+        this.certified = certified;
         this.sockets = sockets;
         this.address = address;
     }
@@ -30,10 +38,12 @@ public final class Visitor implements AutoCloseable {
     }
 
     public Answer askAt(String target, Visit visit) {
-        String key = target + " " + visit.port() + " " + visit.tls() + " " + visit.host();
+        String key =
+                target + " " + visit.port() + " " + visit.tls() + " " + visit.host() + " " + visit.hasCertificate();
+        SSLSocketFactory tls = visit.hasCertificate() ? certified.get() : TlsContexts.WITHOUT_CERTIFICATE;
         Connection old = kept.remove(key);
         try {
-            return exchange(key, old != null ? old : new Connection(sockets, address, target, visit), visit);
+            return exchange(key, old != null ? old : new Connection(sockets, address, target, visit, tls), visit);
         } catch (IOException failed) {
             // A server may close a kept connection at any time.
             return old != null ? askAt(target, visit) : new Answer(0, Map.of(), failed.toString());

@@ -8,8 +8,10 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLSocketFactory;
 
 /** A server of HTTP/1.1 in the test's process that listens at all addresses of a node. */
 public final class WebServer implements AutoCloseable {
@@ -21,6 +23,7 @@ public final class WebServer implements AutoCloseable {
 
     private final ServerSocketChannel listener;
     private final Handler handler;
+    private final Optional<SSLSocketFactory> tls;
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
 
     WebServer(NamespaceSockets sockets, int port, Handler handler) throws IOException {
@@ -28,6 +31,12 @@ public final class WebServer implements AutoCloseable {
     }
 
     WebServer(NamespaceSockets sockets, InetSocketAddress address, Handler handler) throws IOException {
+        this(sockets, address, handler, Optional.empty());
+    }
+
+    WebServer(NamespaceSockets sockets, InetSocketAddress address, Handler handler, Optional<SSLSocketFactory> tls)
+            throws IOException {
+        this.tls = tls;
         this.handler = handler;
         listener = sockets.server();
         listener.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address, 1024);
@@ -37,7 +46,8 @@ public final class WebServer implements AutoCloseable {
     private void accept() {
         try {
             while (true) {
-                Socket connection = listener.accept().socket();
+                Socket plain = listener.accept().socket();
+                Socket connection = tls.isPresent() ? tls.get().createSocket(plain, null, true) : plain;
                 connections.add(connection);
                 Thread.startVirtualThread(() -> serve(connection));
             }

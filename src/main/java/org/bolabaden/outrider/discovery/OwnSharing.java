@@ -1,0 +1,35 @@
+package org.bolabaden.outrider.discovery;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.passthrough.SharingPolicy;
+import org.bolabaden.outrider.traefik.model.EntryPoint;
+import org.bolabaden.outrider.traefik.model.Router;
+
+/** Gives the names that are passed through the same rules as this node's other routes. Pure. */
+record OwnSharing(LocalOnlyRules local, NodeAddresses nodes, boolean writesRouters) implements SharingPolicy {
+
+    @Override
+    public Optional<String> whyOwn(String host) {
+        return local.ofHost(host);
+    }
+
+    @Override
+    public boolean needsOwnersTls(Router router) {
+        return local.ofTls(router).isPresent();
+    }
+
+    @Override
+    public Optional<String> whyUntrusted(EntryPoint entryPoint) {
+        List<String> trusted = OwnEdgeFacts.ranges(entryPoint.proxyProtocol());
+        String all = Stream.concat(trusted.stream(), nodes.ofAll().stream())
+                .distinct()
+                .collect(Collectors.joining(","));
+        return Optional.of(
+                        "it can only be passed through, with the visitor's address: give this node's Traefik --entryPoints."
+                                + entryPoint.name() + ".proxyProtocol.trustedIPs=" + all)
+                .filter(any -> trusted.isEmpty() || !nodes.areAllIn(trusted));
+    }
+}

@@ -1,0 +1,29 @@
+package org.bolabaden.outrider.discovery.passthrough;
+
+import java.util.Comparator;
+import java.util.Optional;
+import org.bolabaden.outrider.discovery.ways.PortProofs;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.NodeName;
+
+/** Another node that has routers for a name. */
+record Claimant(NodeName node, PassFleet.Peer peer, NameClaim claim) {
+    /** As on one host; among equals the oldest, so that a new twin changes nothing. */
+    static final Comparator<Claimant> FIRST = Comparator.comparing(
+                    (Claimant one) -> one.claim().kind())
+            .thenComparing(one -> one.claim().priority(), Comparator.reverseOrder())
+            .thenComparing(one -> one.claim().since())
+            .thenComparing(Claimant::node);
+
+    /** Where its connections go; empty while the node's name is not resolved. */
+    Optional<PortProofs.Way> way() {
+        int port = claim.name().port();
+        return peer.edge()
+                .map(edge ->
+                        new PortProofs.Way(port == SniName.VISITORS ? edge : new Endpoint(edge.host(), port), port));
+    }
+
+    boolean is(NameClaim.Standing standing) {
+        return claim.standing() == standing;
+    }
+}

@@ -1,0 +1,27 @@
+package org.bolabaden.outrider.discovery.passthrough;
+
+import org.bolabaden.outrider.registry.NodeName;
+
+/**
+ * The permission for one node to pass a name through to another.
+ *
+ * @param node the other party: the owner in a lease that is asked for, the asking node in one that is granted
+ * @param id the asking node's serial when it asked
+ * @param depth how many nodes a connection may have passed before it reaches the asking node
+ */
+record Lease(SniName name, NodeName node, long id, int depth) {
+    Lease atMost(int otherDepth) {
+        return new Lease(name, node, id, Math.min(depth, otherDepth));
+    }
+
+    Key key() {
+        return new Key(name, node, id);
+    }
+
+    /** The key of the same lease in the other party's list. */
+    Key keyAtOtherParty(NodeName self) {
+        return new Key(name, self, id);
+    }
+
+    record Key(SniName name, NodeName node, long id) {}
+}

@@ -1,0 +1,110 @@
+package org.bolabaden.outrider.discovery.passthrough;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.bolabaden.outrider.discovery.ways.PortProofs;
+import org.bolabaden.outrider.files.StateFile;
+import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.traefik.HopRouters;
+import org.bolabaden.outrider.traefik.PassedRouters;
+
+/** Keeps the leases on the disk and the routers in Traefik's directory, in the order that {@link Leases} depends on. For one thread. */
+final class LeaseKeeper {
+    private static final long UNSEEN = -1;
+
+    private final PassedFile disk;
+    private final StateFile kept;
+
+    private volatile PassedFile.Content stored;
+    private volatile long loaded = UNSEEN;
+    private volatile boolean purging;
+    private volatile Optional<String> fault = Optional.empty();
+    private boolean begun;
+    private Optional<Made> last = Optional.empty();
+
+    /** Cached result, reused until one of its inputs changes. */
+    private record Made(
+            PassPlan plan, PortProofs.Known ways, long loaded, PassPlan.Outcome outcome, Optional<String> text) {}
+
+    LeaseKeeper(Path stateDirectory, EventSink events) {
+        this.disk = PassedFile.in(stateDirectory);
+        this.kept = new StateFile(events, "no further name is passed through, and none moves to another node");
+        this.stored = disk.read();
+    }
+
+    PassedFile.Content stored() {
+        return stored;
+    }
+
+    /** Why Traefik's file cannot be written. */
+    Optional<String> fault() {
+        return fault;
+    }
+
+    /** Whether a step waits for Traefik to load the router file. Any thread. */
+    boolean awaitsTraefik() {
+        return purging || !stored.leases().ending().isEmpty();
+    }
+
+    /** Takes the mark of the router file that Traefik has; empty: it has none. Any thread. */
+    void seen(OptionalLong mark) {
+        loaded = mark.orElse(UNSEEN);
+        purging &= mark.isPresent();
+    }
+
+    /** Takes a step, and returns what becomes of each name. */
+    List<PassedName> follow(PassPlan plan, PortProofs.Known ways, List<NodeSettings.Template> templates, Instant now) {
+        try {
+            if (isPurging(templates)) {
+                return List.of();
+            }
+            Made made = last.filter(known -> known.plan().equals(plan)
+                            && known.ways().equals(ways)
+                            && known.loaded() == loaded
+                            && !kept.isBehind())
+                    .orElseGet(() -> step(plan, ways, templates, now));
+            last = Optional.of(made);
+            PassedRouters.keep(templates, made.text());
+            fault = Optional.empty();
+        } catch (IOException failed) {
+            fault = Optional.of("the names that are passed through are not kept up to date: " + failed.getMessage()
+                    + "; let Outrider write into Traefik's directory");
+        }
+        return last.map(made -> made.outcome().names()).orElse(List.of());
+    }
+
+    /** A router file without its leases has routers that this process knows nothing of. Traefik must drop them before the first grant. */
+    private boolean isPurging(List<NodeSettings.Template> templates) throws IOException {
+        if (!begun && stored.leases().serial() == 0 && PassedRouters.passesOn(templates)) {
+            PassedRouters.keep(templates, Optional.empty());
+            purging = true;
+        }
+        begun = true;
+        return purging;
+    }
+
+    private Made step(PassPlan plan, PortProofs.Known ways, List<NodeSettings.Template> templates, Instant now) {
+        long mark = loaded;
+        // Without a directory there is no file, and so no router to wait for.
+        long counted =
+                HopRouters.canBeWritten(templates) ? mark : stored.leases().retired();
+        PassedFile.Content next = new PassedFile.Content(stored.leases().next(plan.input(counted), now), ways.proven());
+        if ((!next.equals(stored) || kept.isBehind()) && kept.write(() -> disk.write(next))) {
+            stored = next;
+        }
+        PassPlan.Outcome outcome = plan.outcome(stored.leases(), ways);
+        boolean needed = !stored.leases().ending().isEmpty()
+                || (plan.hasPeers() && !outcome.routers().isEmpty());
+        return new Made(
+                plan,
+                ways,
+                mark,
+                outcome,
+                Optional.of(outcome.routers()).filter(any -> needed).map(PassedRouters::text));
+    }
+}

@@ -1,0 +1,105 @@
+package org.bolabaden.outrider.discovery.passthrough;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.NodeName;
+
+/**
+ * Decides what this node does with the connections for one name. Pure.
+ *
+ * <p>A node that has the name serves it. Any other node sends all connections to one owner, and to the next one when that fails. They are
+ * never spread, since twins behind a TCP router are often databases.
+ *
+ * @param others the other nodes that claim the name, the first choice first
+ */
+record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, OwnNames local, PassFleet fleet) {
+
+    /** An HTTP router gets its host's connections even while its container is down. */
+    boolean isServedHere() {
+        return own.filter(claim -> claim.standing() != NameClaim.Standing.DOWN
+                        || claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
+                        || chosen().stream().noneMatch(other -> other.is(NameClaim.Standing.SERVING)))
+                .isPresent();
+    }
+
+    /** The entry point at which this node may have a TCP router for the name. */
+    Optional<PassEntryPoint> entryPoint() {
+        return local.entryPoint(name.port()).filter(any -> whyNoRouter().isEmpty());
+    }
+
+    private Optional<String> whyNoRouter() {
+        Optional<PassEntryPoint> at = local.entryPoint(name.port());
+        if (!local.writesRouters()) {
+            return Optional.of("this node lacks builtin:traefik-http among its templates");
+        }
+        if (at.isEmpty()) {
+            return Optional.of("this node's Traefik has no entry point at port " + name.port()
+                    + " that is the only one there and is not bound to the loopback");
+        }
+        if (at.get().speaksFirst()) {
+            return Optional.of("this node's entry point " + at.get().name()
+                    + " has only TCP routers without TLS, whose clients would be kept waiting by a router with TLS");
+        }
+        return own.isPresent() ? Optional.empty() : httpRouter(at.get());
+    }
+
+    private Optional<String> httpRouter(PassEntryPoint at) {
+        boolean overTcp = name.port() == SniName.VISITORS
+                && others.stream().allMatch(other -> other.claim().kind() == NameClaim.Kind.TCP);
+        return Stream.concat(
+                        at.httpsTaking(name.host()).stream().map(router -> "this node's router " + router.shortName()),
+                        fleet.peers().entrySet().stream()
+                                .filter(peer ->
+                                        overTcp && peer.getValue().httpsHosts().contains(name.host()))
+                                .map(peer -> "a router of " + peer.getKey()))
+                .findFirst()
+                .map(router -> router + " takes the same name for HTTPS, and gets its connections");
+    }
+
+    /** The owners that this node asks for a lease, the first choice first. */
+    List<Claimant> wanted() {
+        if (isServedHere() || whyNotPassed().isPresent()) {
+            return List.of();
+        }
+        List<Claimant> serving =
+                shared().filter(other -> other.is(NameClaim.Standing.SERVING)).toList();
+        return serving.isEmpty() ? shared().toList() : serving;
+    }
+
+    /** Why this node passes the name to no owner, whatever is proven and granted. */
+    Optional<String> whyNotPassed() {
+        return whyNoRouter().or(() -> entryPoint().flatMap(this::refusal));
+    }
+
+    private Optional<String> refusal(PassEntryPoint at) {
+        if (at.settings().proxyProtocol().insecure()) {
+            return Optional.of(
+                    "this node's entry point " + at.name()
+                            + " has proxyProtocol.insecure, so a visitor could choose his address; use proxyProtocol.trustedIPs");
+        }
+        return chosen().stream()
+                .findFirst()
+                .filter(any -> shared().findAny().isEmpty())
+                .map(first -> first.claim().isShared()
+                        ? "the entry point of " + first.node() + " is bound to a private address, and this node's "
+                                + at.name() + " is not"
+                        : first.node() + " keeps it at home; 'outrider discovered' on " + first.node() + " says why");
+    }
+
+    private Stream<Claimant> shared() {
+        boolean internal =
+                local.entryPoint(name.port()).filter(PassEntryPoint::isInternal).isPresent();
+        return chosen().stream()
+                .filter(other ->
+                        other.claim().isShared() && (internal || !other.claim().internal()));
+    }
+
+    /** {@code nodes:} in services.yaml leaves the other claimants out. */
+    List<Claimant> chosen() {
+        List<NodeName> nodes = fleet.chosen().getOrDefault(name.host(), List.of());
+        return others.stream()
+                .filter(other -> nodes.isEmpty() || nodes.contains(other.node()))
+                .toList();
+    }
+}

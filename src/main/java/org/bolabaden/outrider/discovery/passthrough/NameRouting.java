@@ -1,0 +1,139 @@
+package org.bolabaden.outrider.discovery.passthrough;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.ways.PortProofs;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.traefik.PassedRouters;
+
+/**
+ * The routers for one name, by what is proven and granted. Pure.
+ *
+ * @param granted the owners whose lease this node has
+ */
+record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, PortProofs.Known ways) {
+
+    /** The first owner that answers. If none does, the first one is kept: it may be back before the next check. */
+    private Optional<Claimant> target() {
+        List<Claimant> usable = choice.wanted().stream()
+                .filter(owner -> granted.contains(owner.node()) && isIn(ways.proven(), owner))
+                .toList();
+        return usable.stream()
+                .filter(owner -> !isIn(ways.silent(), owner))
+                .findFirst()
+                .or(() -> usable.stream().findFirst());
+    }
+
+    private static boolean isIn(Set<PortProofs.Way> set, Claimant owner) {
+        return owner.way().filter(set::contains).isPresent();
+    }
+
+    /** The claim that this node stands in for. A container of its own that seems down keeps the name until a twin can have it. */
+    private Optional<Claimant> foreign() {
+        return choice.own().isPresent()
+                ? target()
+                : target().or(() -> Stream.concat(choice.chosen().stream(), choice.others().stream())
+                        .findFirst());
+    }
+
+    /**
+     * A name that is not passed on is closed, so that no other container gets its connections. The owner has such a router too, below its
+     * own: when its container stops, a passed connection must not reach its HTTP routers, which may be for this node alone.
+     */
+    Optional<PassedRouters.Tcp> router() {
+        String host = choice.name().host();
+        return choice.entryPoint()
+                .flatMap(at -> foreign()
+                        .map(Claimant::claim)
+                        .map(claim -> router(at, claim, at.standingIn(host, rank(claim))))
+                        .or(() -> choice.own()
+                                .filter(NameClaim::isShared)
+                                .map(claim -> router(at, claim, at.belowOwn(host)))));
+    }
+
+    private PassedRouters.Tcp router(PassEntryPoint at, NameClaim claim, int priority) {
+        return new PassedRouters.Tcp(
+                claim.name().toString(),
+                claim.rule(),
+                priority,
+                at.name(),
+                target().flatMap(Claimant::way).map(PortProofs.Way::address));
+    }
+
+    /** An HTTP router outranks all TCP routers, and a twin outranks this node's router whose container is down. */
+    private int rank(NameClaim claim) {
+        return claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE || choice.own().isPresent()
+                ? Integer.MAX_VALUE
+                : claim.priority();
+    }
+
+    /** A browser may ask for the host over its connection to another host with the same certificate. */
+    Optional<PassedRouters.Misdirected> misdirected() {
+        String host = choice.name().host();
+        return foreign()
+                .filter(owner -> owner.claim().condition().isEmpty())
+                .flatMap(owner -> owner.claim().kind() == NameClaim.Kind.TCP ? choice.entryPoint() : forCertificate())
+                .map(at ->
+                        new PassedRouters.Misdirected(choice.name().toString(), host, at.aboveHttps(host), at.name()));
+    }
+
+    /** A wildcard router keeps a host from being passed through, and must not serve it without the certificate. */
+    private Optional<PassEntryPoint> forCertificate() {
+        return choice.local()
+                .entryPoint(choice.name().port())
+                .filter(at -> !at.speaksFirst()
+                        && at.httpsNaming(choice.name().host()).isEmpty());
+    }
+
+    Optional<PassedName> shown() {
+        NodeName self = choice.fleet().self();
+        List<NodeName> nodes = Stream.concat(
+                        choice.own().map(any -> self).stream(),
+                        choice.others().stream().map(Claimant::node))
+                .toList();
+        if (foreign().isEmpty()) {
+            return choice.own()
+                    .filter(claim -> claim.isShared() || !choice.others().isEmpty())
+                    .map(claim ->
+                            new PassedName(claim.name(), claim.kind(), claim.rule(), nodes, Optional.of(self), ""));
+        }
+        return foreign()
+                .map(owner -> new PassedName(
+                        choice.name(),
+                        owner.claim().kind(),
+                        owner.claim().rule(),
+                        nodes,
+                        target().map(Claimant::node),
+                        target().isPresent() ? "" : choice.whyNotPassed().orElseGet(this::lacking)));
+    }
+
+    private String lacking() {
+        if (choice.wanted().isEmpty()) {
+            return "none of the nodes that services.yaml names for it has it";
+        }
+        Claimant owner = choice.wanted().getFirst();
+        if (!isIn(ways.proven(), owner)) {
+            return unproven(owner);
+        }
+        List<NodeName> blocking = leases.blocking(choice.name());
+        return blocking.isEmpty()
+                ? "the Outrider of " + owner.node()
+                        + " has not agreed to it yet; it must be running, and hear this node"
+                : blocking.getFirst()
+                        + " may still pass other nodes' connections for it to this node, and a connection passes"
+                        + " three nodes at the most; start its Outrider, or remove it from services.yaml";
+    }
+
+    private String unproven(Claimant owner) {
+        String address = owner.way().map(way -> way.address().toString()).orElse("its address");
+        return isIn(ways.silent(), owner)
+                ? owner.node() + " does not answer at " + address
+                        + ", and a passed connection needs a direct link: it goes by way of no third node"
+                : "it is not proven that " + owner.node() + " takes the visitor's address from this node at " + address
+                        + "; that address must lead to its entry point without masquerading, and its Traefik needs --entryPoints."
+                        + owner.claim().entryPoint() + ".proxyProtocol.trustedIPs="
+                        + String.join(",", choice.fleet().addresses());
+    }
+}

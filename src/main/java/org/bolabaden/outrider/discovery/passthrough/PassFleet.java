@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.discovery.passthrough;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.NodeName;
+
+/**
+ * What this node knows of the others, as far as passing through goes.
+ *
+ * @param members all other nodes of the fleet, heard or not
+ * @param peers those that were heard
+ * @param withheld the claimed hosts that services.yaml does not leave to discovery
+ * @param chosen the nodes that services.yaml names for a claimed host
+ * @param addresses of all nodes
+ */
+public record PassFleet(
+        NodeName self,
+        Set<NodeName> members,
+        Map<NodeName, Peer> peers,
+        Set<String> withheld,
+        Map<String, List<NodeName>> chosen,
+        List<String> addresses) {
+
+    /**
+     * Another node.
+     *
+     * @param edge the IP address and port of its entry point for visitors; empty while its name is not resolved
+     * @param httpsHosts the claimed hosts for which it offers an HTTPS route
+     * @param settings of its entry points for visitors, in any form
+     * @param quiet whether its Traefik logs nothing for a proof
+     */
+    public record Peer(
+            Optional<Endpoint> edge, PassedOffers offers, Set<String> httpsHosts, String settings, boolean quiet) {}
+
+    Map<NodeName, Leases> leases() {
+        Map<NodeName, Leases> all = new TreeMap<>();
+        members.forEach(node -> all.put(node, Leases.NONE));
+        peers.forEach((node, peer) -> all.put(node, peer.offers().leases()));
+        return all;
+    }
+
+    /** The other nodes' claims of each name, in the order in which they get its connections. */
+    Map<SniName, List<Claimant>> claimants() {
+        return peers.entrySet().stream()
+                .flatMap(peer -> peer.getValue().offers().claims().stream()
+                        .filter(claim -> claim.standing() != NameClaim.Standing.OWN
+                                && !withheld.contains(claim.name().host()))
+                        .map(claim -> new Claimant(peer.getKey(), peer.getValue(), claim)))
+                .sorted(Claimant.FIRST)
+                .collect(Collectors.groupingBy(claimant -> claimant.claim().name()));
+    }
+}

@@ -1,0 +1,160 @@
+package org.bolabaden.outrider.discovery.passthrough;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.observe.Worker;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.traefik.PassedRouters;
+import org.bolabaden.outrider.traefik.TraefikApi;
+
+/** Keeps this node's claims, leases and pass-through routers up to date. */
+public final class PassThrough implements AutoCloseable {
+    private final InstantSource clock;
+    private final Runnable changed;
+    private final ClaimAges ages;
+    private final LeaseKeeper keeper;
+    private final PassChecks checks;
+
+    private volatile Optional<OwnNames> local = Optional.empty();
+    private volatile List<NameClaim> claims;
+    private volatile List<KeptRouter> udp = List.of();
+    private volatile List<PassedName> names = List.of();
+
+    // Of the poller's thread.
+    private boolean udpDue;
+    // Of the thread that follows the fleet.
+    private Optional<Planned> last = Optional.empty();
+
+    private record Planned(OwnNames local, List<NameClaim> claims, PassFleet fleet, PassPlan plan) {}
+
+    /**
+     * Knows what an earlier process knew, and changes nothing until Traefik has been read.
+     *
+     * @param known what that process told the others
+     * @param changed is run when {@link #follow} has something to do
+     */
+    public PassThrough(
+            Path stateDirectory, PassedOffers known, Runnable changed, EventSink events, InstantSource clock) {
+        this.clock = clock;
+        this.changed = changed;
+        this.claims = known.claims();
+        this.ages = new ClaimAges(claims);
+        this.keeper = new LeaseKeeper(stateDirectory, events);
+        this.checks = new PassChecks(keeper.stored().proven(), changed, events);
+    }
+
+    /** Takes this node's names, on the poller's thread. */
+    public void take(OwnNames own) {
+        claims = ages.of(own.claims(), clock.instant());
+        udpDue = true;
+        if (!local.equals(Optional.of(own))) {
+            local = Optional.of(own);
+            changed.run();
+        }
+    }
+
+    /** Asks Traefik what its usual lists do not say, if that is needed. On the poller's thread. */
+    public void ask(TraefikApi api) {
+        try {
+            if (keeper.awaitsTraefik()) {
+                keeper.seen(PassedRouters.mark(api));
+                changed.run();
+            }
+            if (udpDue) {
+                udp = local.filter(OwnNames::listensForUdp).isPresent() ? udpRouters(api) : List.of();
+                udpDue = false;
+            }
+        } catch (IOException unanswered) {
+            // The poller reports an API that fails, and the next second brings another try.
+        }
+    }
+
+    private static List<KeptRouter> udpRouters(TraefikApi api) throws IOException {
+        return api.list("udp/routers").stream()
+                .map(router -> new KeptRouter(
+                        router.path("name").asText(),
+                        "UDP",
+                        "it is a UDP router, and a datagram has no server name by which another node could pass it on"))
+                .toList();
+    }
+
+    /** What this node tells the others. */
+    public PassedOffers offers() {
+        return new PassedOffers(checkedClaims(), keeper.stored().leases());
+    }
+
+    private List<NameClaim> checkedClaims() {
+        Set<Endpoint> down = checks.down();
+        return claims.stream()
+                .map(claim -> claim.standing() == NameClaim.Standing.SERVING && isDown(claim.name(), down)
+                        ? claim.with(NameClaim.Standing.DOWN, claim.since())
+                        : claim)
+                .toList();
+    }
+
+    private boolean isDown(SniName name, Set<Endpoint> down) {
+        return local.map(own -> own.containers(name))
+                .filter(all -> !all.isEmpty() && down.containsAll(all))
+                .isPresent();
+    }
+
+    /** Brings leases and routers in line with the fleet. For one thread; waits for the disk. */
+    public void follow(PassFleet fleet, List<NodeSettings.Template> templates) {
+        local.ifPresent(own -> {
+            List<NameClaim> now = checkedClaims();
+            Planned planned = last.filter(known -> known.local().equals(own)
+                            && known.claims().equals(now)
+                            && known.fleet().equals(fleet))
+                    .orElseGet(() -> new Planned(own, now, fleet, new PassPlan(own, now, fleet)));
+            last = Optional.of(planned);
+            checks.follow(planned.plan());
+            names = keeper.follow(planned.plan(), checks.ways(), templates, clock.instant());
+        });
+    }
+
+    /** Takes the routers away, as when discovery is switched off. For the thread that follows the fleet. */
+    public void withdraw(List<NodeSettings.Template> templates) {
+        try {
+            PassedRouters.keep(templates, Optional.empty());
+        } catch (IOException stays) {
+            // The next turn brings another try.
+        }
+    }
+
+    /** What becomes of each name at this node. */
+    public List<PassedName> names() {
+        return names;
+    }
+
+    /** This node's routers that are not passed through. */
+    public List<KeptRouter> kept() {
+        return Stream.concat(local.stream().flatMap(own -> own.kept().stream()), udp.stream())
+                .toList();
+    }
+
+    /** Whether that HTTP router is passed through, or else is among {@link #kept}. */
+    public boolean hasJudged(String httpRouter) {
+        return local.filter(own -> own.hasJudged(httpRouter)).isPresent();
+    }
+
+    /** Why the router file cannot be written. */
+    public Optional<String> fault() {
+        return keeper.fault();
+    }
+
+    public Worker worker() {
+        return checks.worker();
+    }
+
+    @Override
+    public void close() {
+        checks.worker().close();
+    }
+}

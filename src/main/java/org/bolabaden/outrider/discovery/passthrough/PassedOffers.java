@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.discovery.passthrough;
+
+import java.util.List;
+import java.util.Objects;
+
+/** What a node tells the others of the names that are passed through. Immutable. */
+public final class PassedOffers {
+    /** Of a node without such names, and of a release that passes nothing through. */
+    public static final PassedOffers NONE = new PassedOffers(List.of(), Leases.NONE);
+
+    private final List<NameClaim> claims;
+    private final Leases leases;
+
+    PassedOffers(List<NameClaim> claims, Leases leases) {
+        this.claims = List.copyOf(claims);
+        this.leases = leases;
+    }
+
+    public List<NameClaim> claims() {
+        return claims;
+    }
+
+    Leases leases() {
+        return leases;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof PassedOffers that && claims.equals(that.claims) && leases.equals(that.leases);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(claims, leases);
+    }
+
+    @Override
+    public String toString() {
+        return claims + " " + leases;
+    }
+}

@@ -1,0 +1,95 @@
+package org.bolabaden.outrider.discovery.passthrough;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.traefik.model.ChainResolver;
+import org.bolabaden.outrider.traefik.model.Element;
+import org.bolabaden.outrider.traefik.model.KeyTree;
+import org.bolabaden.outrider.traefik.model.Passage;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.Router;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
+import org.bolabaden.outrider.traefik.model.TraefikService;
+
+/** Says what keeps a router from being passed through, whichever of its names is asked for. Pure. */
+record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String> visitors) {
+
+    /** Why the TCP router, or a part of it, gives no claim at all. */
+    Stream<String> unclaimed(Router router) {
+        if (!router.enabled()) {
+            return Stream.of("Traefik found a mistake in it, and does not serve it");
+        }
+        if (router.rule().isEmpty()) {
+            return Stream.of("its rule cannot be read: " + router.ruleFault().orElse(""));
+        }
+        if (router.tlsOptions().isEmpty()) {
+            return Stream.of("it is a TCP router without TLS, so its connections have no server name;"
+                    + " a tcp service in services.yaml or the label outrider.tcp shares a whole port");
+        }
+        return Stream.concat(
+                Stream.of("its rule takes server names that it does not name; only a name in HostSNI is passed through")
+                        .filter(any -> router.rule().orElseThrow().takesUnnamedHosts()),
+                router.entryPoints().stream()
+                        .flatMap(name -> Stream.ofNullable(config.entryPoints().get(name)))
+                        .flatMap(one -> PassEntryPoint.whyUnpaired(one, config, visitors).stream()));
+    }
+
+    /** Why the other nodes must close the connections for its names. */
+    Optional<String> kept(Router router) {
+        if (router.protocol() == Protocol.HTTP) {
+            return Optional.of(router.shortName() + " leads to Traefik's own service " + router.service())
+                    .filter(any -> router.service().endsWith("@internal")
+                            && !router.service().equals("noop@internal"));
+        }
+        return Stream.<Stream<? extends Element>>of(
+                        Stream.of(router),
+                        passages(router).flatMap(passage -> passage.middlewares().stream()),
+                        services(router))
+                .<Element>flatMap(elements -> elements)
+                .filter(element -> !element.unknownKeys().isEmpty())
+                .findFirst()
+                .map(element -> element.name() + " has a key that Outrider does not know ("
+                        + String.join(", ", element.unknownKeys()) + ")");
+    }
+
+    /** Whether Traefik has no server for the router, or holds all of them for down. */
+    boolean isDown(Router router) {
+        List<TraefikService> balancers = services(router)
+                .filter(service -> service.type().equals("loadbalancer"))
+                .toList();
+        return !balancers.isEmpty() && balancers.stream().allMatch(RouterFaults::isDown);
+    }
+
+    private static boolean isDown(TraefikService service) {
+        List<KeyTree> states = service.definition().at("serverStatus").items();
+        return service.servers().isEmpty()
+                || (!states.isEmpty()
+                        && states.stream().allMatch(state -> state.text().equals("DOWN")));
+    }
+
+    /** The addresses of the router's containers; names are left out, since only Traefik's network may know them. */
+    Stream<Endpoint> containers(Router router) {
+        return services(router).flatMap(service -> service.servers().stream()).flatMap(RouterFaults::address);
+    }
+
+    private static Stream<Endpoint> address(String server) {
+        try {
+            return Stream.of(Endpoint.of(URI.create(server.contains("://") ? server : "tcp://" + server)))
+                    .filter(address -> HostName.isAddress(address.host()));
+        } catch (IllegalArgumentException noAddress) {
+            return Stream.empty();
+        }
+    }
+
+    private Stream<TraefikService> services(Router router) {
+        return passages(router).flatMap(passage -> passage.services().stream());
+    }
+
+    private Stream<Passage> passages(Router router) {
+        return router.entryPoints().stream().limit(1).flatMap(name -> chains.passages(router, name).stream());
+    }
+}

@@ -1,0 +1,114 @@
+package org.bolabaden.outrider.discovery.ways;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.traefik.HopRouters;
+import org.bolabaden.outrider.traefik.PassedRouters;
+
+/**
+ * Proves that the other nodes' entry points take the visitor's address with a passed connection, by {@link PassedRouters}. It also
+ * watches the nodes that have a twin. For one thread, which it blocks.
+ */
+public final class PortProofs {
+    private static final String OTHER_SOURCE = "192.0.2.78";
+    private static final Duration WHILE_WATCHED = Duration.ofSeconds(1);
+
+    private final Map<Way, Tried> tried = new HashMap<>();
+
+    /**
+     * The way to one entry point.
+     *
+     * @param port the number by which its node's routers for proofs know it
+     */
+    public record Way(Endpoint address, int port) {}
+
+    /**
+     * How a way is tried.
+     *
+     * @param settings how its node says that it is set, in any form; when they change, it is proven anew at once
+     * @param quiet whether its Traefik logs nothing for a proof
+     * @param watched whether another node could take over, so that its silence has to be noticed soon
+     */
+    public record Question(String settings, boolean quiet, boolean watched) {}
+
+    /**
+     * The results.
+     *
+     * @param proven the ways that believe the PROXY header; one that falls silent stays among them
+     * @param silent those that did not answer their last try
+     */
+    public record Known(Set<Way> proven, Set<Way> silent) {}
+
+    private record Tried(String settings, ProofSchedule schedule, boolean silent, long proofDue, long due) {}
+
+    /** Begins with what an earlier process has proven. */
+    public PortProofs(Set<Way> proven) {
+        proven.forEach(way -> tried.put(way, first(Optional.of(new HopProof(way.address(), true, true, true)))));
+    }
+
+    private static Tried first(Optional<HopProof> proof) {
+        return new Tried("", ProofSchedule.of(proof), false, System.nanoTime(), System.nanoTime());
+    }
+
+    /** Makes the tries that are due, and forgets all other ways. */
+    public Known prove(Map<Way, Question> questions) {
+        tried.keySet().retainAll(questions.keySet());
+        questions.forEach((way, question) ->
+                tried.put(way, next(way, tried.getOrDefault(way, first(Optional.empty())), question)));
+        return new Known(
+                those(one -> one.schedule().proof().filter(HopProof::carries).isPresent()), those(Tried::silent));
+    }
+
+    private Set<Way> those(Predicate<Tried> which) {
+        return tried.entrySet().stream()
+                .filter(one -> which.test(one.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** The time until the next try is due. */
+    public Duration pause() {
+        return Duration.ofNanos(tried.values().stream()
+                .mapToLong(one -> one.due() - System.nanoTime())
+                .min()
+                .orElse(Long.MAX_VALUE));
+    }
+
+    private static Tried next(Way way, Tried last, Question question) {
+        boolean proves =
+                last.proofDue() - System.nanoTime() <= 0 || !last.settings().equals(question.settings());
+        if (!proves && !question.watched()) {
+            return new Tried(last.settings(), last.schedule(), last.silent(), last.proofDue(), last.proofDue());
+        }
+        boolean answers = answers(way) || (!last.silent() && answers(way));
+        // A Traefik that is back may have other settings.
+        boolean again = proves || (answers && last.silent());
+        ProofSchedule schedule =
+                again ? last.schedule().after(answers ? attempt(way) : Optional.empty(), true) : last.schedule();
+        long now = System.nanoTime();
+        long proofDue = again ? now + schedule.pause(question.quiet()).toNanos() : last.proofDue();
+        long wait = question.watched() ? Math.min(proofDue - now, WHILE_WATCHED.toNanos()) : proofDue - now;
+        return new Tried(question.settings(), schedule, !answers, proofDue, now + wait);
+    }
+
+    /** A closed connection says yes only between two that were answered: a port that Docker publishes closes all while Traefik is away. */
+    private static Optional<HopProof> attempt(Way way) {
+        Endpoint address = way.address();
+        boolean door = Knock.greet(address, PassedRouters.door(way.port())) == Knock.Reply.CLOSED;
+        boolean carries = door
+                && Knock.greetAs(HopRouters.MADE_UP, address, HopRouters.SOURCE) == Knock.Reply.CLOSED
+                && Knock.greetAs(OTHER_SOURCE, address, HopRouters.SOURCE) == Knock.Reply.TLS;
+        return Optional.of(new HopProof(address, door, door, carries)).filter(any -> !door || answers(way));
+    }
+
+    private static boolean answers(Way way) {
+        Knock.Reply reply = Knock.greet(way.address(), HopRouters.SOURCE);
+        return reply == Knock.Reply.TLS || reply == Knock.Reply.HTTP;
+    }
+}

@@ -1,0 +1,162 @@
+package org.bolabaden.outrider.traefik;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.render.Quoting;
+
+/**
+ * The routers that pass connections through to other nodes, in a file of their own beside the rendered one. Every Traefik 3 takes it.
+ *
+ * <p>The services ask for the PROXY protocol by a key that Traefik has warned of since 3.5.2. Its successor, in a servers transport, makes
+ * an earlier Traefik drop its whole directory, and a transport without that successor switches the old key off.
+ *
+ * @param proofs the entry points at which other nodes prove their way, by port
+ * @param mark a number by which Traefik's API shows that it has loaded this file
+ * @param oldRules whether Traefik reads rules as Traefik 2 did
+ */
+public record PassedRouters(
+        List<Tcp> tcp, List<Misdirected> misdirected, Map<Integer, String> proofs, long mark, boolean oldRules) {
+    static final String NAME = "outrider-passed.yaml";
+
+    private static final RouterFile FILE = new RouterFile(NAME);
+    private static final String CLOSED = ":passed:closed:";
+    private static final String TO = ":passed:to:";
+    private static final int PROOF_PRIORITY = 1_000_000;
+
+    /**
+     * A TCP router that leaves TLS alone.
+     *
+     * @param owner gets the connections, with the visitor's address; empty: they are closed
+     */
+    public record Tcp(String name, String rule, int priority, String entryPoint, Optional<Endpoint> owner) {}
+
+    /** An HTTP router that answers 421, upon which a browser opens a connection of its own for that host. */
+    public record Misdirected(String name, String host, int priority, String entryPoint) {}
+
+    /** The server name that is closed at the entry point with that port, and at no other. */
+    public static String door(int port) {
+        return "port-" + port + ".outrider.invalid";
+    }
+
+    /** Has that text in Traefik's directory; with none, the file is removed. */
+    public static void keep(List<NodeSettings.Template> templates, Optional<String> text) throws IOException {
+        if (text.isPresent()) {
+            FILE.write(templates, text.get());
+        } else {
+            FILE.remove(templates);
+        }
+    }
+
+    /** Whether the file in Traefik's directory leads to another node. */
+    public static boolean passesOn(List<NodeSettings.Template> templates) throws IOException {
+        for (Path rendered : ProviderFiles.rendered(templates)) {
+            Path file = rendered.resolveSibling(NAME);
+            if (Files.exists(file) && Files.readString(file).contains(TO)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The mark of the file that Traefik has loaded; empty: it has none. */
+    public static OptionalLong mark(TraefikApi api) throws IOException {
+        return api.entries("tcp/services", api.pages("tcp/services", CLOSED)).stream()
+                .map(service -> service.path("name").asText())
+                .filter(name -> name.matches(CLOSED + "[0-9]{1,18}@file"))
+                .mapToLong(name -> Long.parseLong(name.substring(CLOSED.length(), name.indexOf('@'))))
+                .min();
+    }
+
+    public boolean isEmpty() {
+        return tcp.isEmpty() && proofs.isEmpty();
+    }
+
+    public String text() {
+        return "# Written by Outrider: these connections are passed through to the nodes that have their names.\ntcp:\n"
+                + (isEmpty() ? "" : "  routers:\n")
+                + Stream.concat(tcp.stream(), proofRouters()).map(this::router).collect(Collectors.joining())
+                + "  services:\n    \"" + CLOSED + mark + "\": {loadBalancer: {servers: []}}\n"
+                + tcp.stream()
+                        .flatMap(router -> router.owner().stream())
+                        .distinct()
+                        .map(PassedRouters::service)
+                        .collect(Collectors.joining())
+                + http();
+    }
+
+    private Stream<Tcp> proofRouters() {
+        return proofs.entrySet().stream()
+                .map(proof -> new Tcp(
+                        "proof:" + proof.getKey(),
+                        "HostSNI(`%s`) || (HostSNI(`%s`) && ClientIP(`%s`))"
+                                .formatted(door(proof.getKey()), HopRouters.SOURCE, HopRouters.MADE_UP),
+                        PROOF_PRIORITY,
+                        proof.getValue(),
+                        Optional.empty()));
+    }
+
+    private String router(Tcp router) {
+        return """
+                    ":passed:%s":
+                      rule: %s
+                      priority: %s
+                      entryPoints: [%s]
+                      tls: {passthrough: true}
+                      service: "%s"
+                """.formatted(
+                        router.name(),
+                        Quoting.yaml(router.rule()),
+                        router.priority(),
+                        Quoting.yaml(router.entryPoint()),
+                        router.owner().map(PassedRouters::serviceName).orElse(CLOSED + mark));
+    }
+
+    private static String serviceName(Endpoint owner) {
+        return TO + owner.host() + ":" + owner.port();
+    }
+
+    private static String service(Endpoint owner) {
+        return "    \"%s\": {loadBalancer: {proxyProtocol: {version: 2}, servers: [{address: \"%s\"}]}}\n"
+                .formatted(serviceName(owner), owner);
+    }
+
+    /** An address list that no visitor is in gives the status. */
+    private String http() {
+        return misdirected.isEmpty()
+                ? ""
+                : "http:\n  routers:\n" + misdirected.stream().map(this::router).collect(Collectors.joining())
+                        + "  middlewares:\n    \":passed:misdirected\": {ipAllowList: {sourceRange: [\""
+                        + HopRouters.MADE_UP
+                        + "\"], rejectStatusCode: 421}}\n";
+    }
+
+    /**
+     * The host stands in a pattern, since Traefik gives a name in {@code Host} to no TCP router. The rule names another host besides, since a
+     * rule without any takes the connections of {@code HostSNI(`*`)}.
+     */
+    private String router(Misdirected router) {
+        return """
+                    ":passed:%s":
+                      rule: "Host(`misdirected.outrider.invalid`) || HostRegexp(`^%s[.]?$`)"
+                      priority: %s
+                      entryPoints: [%s]
+                      tls: {}
+                      middlewares: [":passed:misdirected"]
+                      service: "noop@internal"
+                """.formatted(
+                                router.name(),
+                                router.host().replace(".", "[.]"),
+                                router.priority(),
+                                Quoting.yaml(router.entryPoint()))
+                + (oldRules ? "      ruleSyntax: \"v3\"\n" : "");
+    }
+}
