@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.discovery;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,9 +110,12 @@ final class DoorRouters {
         return judged(router).passages();
     }
 
-    /** The priorities of its routers that take hosts which they do not name. */
-    Stream<Integer> widePriorities() {
-        return wide.stream().filter(this::has).map(Router::priority);
+    /** Its routers that take hosts which they do not name. */
+    Stream<WideRouter> wideRouters() {
+        return wide.stream()
+                .filter(this::has)
+                .sorted(Comparator.comparing(Router::name))
+                .map(router -> new WideRouter(router.shortName(), router.rule(), router.priority(), scheme));
     }
 
     /** A middleware of the entry point whose second run, at the owner, would change the request once more. */

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.registry.EdgeScheme;
  * @param provable whether Outrider writes the routers for proofs of the way into that Traefik
  * @param quiet whether that Traefik logs nothing for such a proof, so that it can be repeated often
  * @param carries whether the node can pass requests on by the PROXY hop
- * @param widePriorities those of the routers that take hosts which they do not name, such as a catch-all
+ * @param wide the routers that take hosts which they do not name, such as a catch-all
  * @param tlsOptions the names of the TLS options that its files define and that ask for no client certificate
  * @param doors the entry points for visitors
  * @param links which other nodes' edges the node does not reach directly
@@ -22,19 +22,19 @@ public record EdgeFacts(
         boolean provable,
         boolean quiet,
         boolean carries,
-        List<Integer> widePriorities,
+        List<WideRouter> wide,
         List<String> tlsOptions,
         Map<EdgeScheme, Door> doors,
         Links links) {
 
     public EdgeFacts {
-        widePriorities = List.copyOf(widePriorities);
+        wide = List.copyOf(wide);
         tlsOptions = List.copyOf(tlsOptions);
         doors = Collections.unmodifiableMap(new TreeMap<>(doors));
     }
 
     EdgeFacts with(Links other) {
-        return new EdgeFacts(provable, quiet, carries, widePriorities, tlsOptions, doors, other);
+        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, doors, other);
     }
 
     /**

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.discovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.EnumMap;
 import java.util.List;
@@ -12,6 +13,8 @@ import org.bolabaden.outrider.registry.AddressRange;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.traefik.model.Protocol;
+import org.bolabaden.outrider.traefik.model.Rule;
 
 /** {@link EdgeFacts} as JSON. Entries that cannot be are left out. */
 final class EdgeFactsJson {
@@ -21,7 +24,13 @@ final class EdgeFactsJson {
 
     static void write(EdgeFacts facts, ObjectNode into) {
         into.put("provable", facts.provable()).put("quiet", facts.quiet()).put("carries", facts.carries());
-        facts.widePriorities().forEach(into.putArray("wide_priorities")::add);
+        ArrayNode wide = into.putArray("wide_routers");
+        facts.wide()
+                .forEach(router -> wide.addObject()
+                        .put("router", router.router())
+                        .put("rule", router.rule().map(Rule::text).orElse(""))
+                        .put("priority", router.priority())
+                        .put("scheme", router.scheme().word()));
         facts.tlsOptions().forEach(into.putArray("tls_options")::add);
         facts.links().unreached().stream().map(NodeName::value).forEach(into.putArray("unreached")::add);
         ObjectNode detours = into.putObject("detours");
@@ -49,10 +58,10 @@ final class EdgeFactsJson {
                 from.path("provable").asBoolean(),
                 from.path("quiet").asBoolean(),
                 from.path("carries").asBoolean(),
-                from.path("wide_priorities")
+                from.path("wide_routers")
                         .valueStream()
                         .limit(MOST)
-                        .map(JsonNode::asInt)
+                        .map(EdgeFactsJson::wide)
                         .toList(),
                 names(from.path("tls_options")),
                 doors,
@@ -74,6 +83,17 @@ final class EdgeFactsJson {
                         .collect(Collectors.toMap(
                                 one -> new NodeName(one.getKey()),
                                 one -> new NodeName(one.getValue().asText()))));
+    }
+
+    private static WideRouter wide(JsonNode from) {
+        return new WideRouter(
+                from.path("router").asText(),
+                Optional.of(from.path("rule").asText())
+                        .filter(rule -> OfferLimits.isName(rule)
+                                && Rule.fault(rule, Protocol.HTTP).isEmpty())
+                        .map(Rule::asWritten),
+                from.path("priority").asInt(),
+                from.path("scheme").asText().equals(EdgeScheme.HTTP.word()) ? EdgeScheme.HTTP : EdgeScheme.HTTPS);
     }
 
     private static EdgeFacts.Door door(JsonNode from) {

@@ -1,7 +1,9 @@
 package org.bolabaden.outrider.discovery;
 
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.NodeOffers.HomeRouter;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.Forwarding;
 import org.bolabaden.outrider.registry.NodeName;
@@ -10,48 +12,77 @@ import org.bolabaden.outrider.registry.NodeName;
  * Finds the requests that this node must refuse because a router takes them that stays at home on another node. On one host that router
  * would get them, perhaps to refuse them. Here they would fall to a lower router, such as the open one for the rest of the host. Pure.
  */
-record HomeShadows(NodeName self, String name, HostOffers host) {
+record HomeShadows(NodeName self, HostOffers host) {
 
     Stream<Forwarding.Closed> closed() {
-        // A host that no node offers and that this node keeps at home too, such as its dashboard's, is each node's own.
-        if (host.routes().isEmpty()
-                && host.homeOf(self).stream()
-                        .anyMatch(router -> !host.widePriorities().contains(router.priority()))) {
+        return Stream.of(EdgeScheme.values()).flatMap(scheme -> refused(scheme).map(router -> closed(router, scheme)));
+    }
+
+    /** The routers of other nodes whose requests this node refuses at that entry point. */
+    Stream<HomeRouter> refused(EdgeScheme scheme) {
+        if (isEachNodesOwn()) {
             return Stream.empty();
         }
-        return Stream.of(EdgeScheme.values()).flatMap(this::closed);
-    }
-
-    private Stream<Forwarding.Closed> closed(EdgeScheme scheme) {
         return host.home().entrySet().stream()
-                .filter(one -> !one.getKey().equals(self) && !getsAllRequests(one.getKey(), scheme))
-                .flatMap(one -> one.getValue().stream())
-                .filter(router -> !router.rule().isEmpty() && router.priority() > RouterPriorities.LAST + 1)
-                .filter(router -> router.schemes().contains(scheme) && !isCovered(router, scheme))
-                .map(router -> closed(router, scheme));
+                .filter(one -> !one.getKey().equals(self))
+                .flatMap(one -> one.getValue().stream()
+                        .filter(router ->
+                                !router.rule().isEmpty() && router.schemes().contains(scheme))
+                        .filter(router -> !getsAllRequests(one.getKey(), router, scheme)))
+                .filter(router -> hasRouterBelow(router, scheme) && !isCovered(router, scheme));
     }
 
-    /** Whether that node alone offers routes for the host, and one of them is for all of it: then it judges every request itself. */
-    private boolean getsAllRequests(NodeName node, EdgeScheme scheme) {
+    /** Whether no node offers the host and this node keeps it at home too, as with its dashboard. A catch-all does not count. */
+    private boolean isEachNodesOwn() {
+        return host.routes().isEmpty()
+                && host.homeOf(self).stream()
+                        .anyMatch(
+                                router -> host.wide().stream().noneMatch(wide -> wide.priority() == router.priority()));
+    }
+
+    /**
+     * Whether that node judges the router's requests itself. It does if it alone offers routes for the host, one of them is for all of the
+     * host, and no router of this node ranks between that one and the router.
+     */
+    private boolean getsAllRequests(NodeName node, HomeRouter shadow, EdgeScheme scheme) {
         return host.routes().keySet().equals(Set.of(node))
                 && host.routesOf(node).stream()
-                        .anyMatch(route -> route.whole() && route.leg(scheme).isPresent());
+                        .filter(route -> route.whole() && route.gone().isEmpty())
+                        .flatMap(route -> route.leg(scheme).stream())
+                        .anyMatch(whole -> unshared(scheme)
+                                .noneMatch(priority -> priority >= whole.priority() && priority < shadow.priority()));
     }
 
-    /** Whether an offered route, or a router of this node, takes the same requests with no lower priority. */
-    private boolean isCovered(NodeOffers.HomeRouter shadow, EdgeScheme scheme) {
+    private boolean hasRouterBelow(HomeRouter shadow, EdgeScheme scheme) {
+        IntStream offered =
+                host.allRoutes().flatMap(route -> route.leg(scheme).stream()).mapToInt(OfferedLeg::priority);
+        return shadow.priority() > PriorityScale.PATTERNS
+                || IntStream.concat(offered, unshared(scheme)).anyMatch(priority -> priority < shadow.priority());
+    }
+
+    /** The priorities of this node's routers that are not shared. */
+    private IntStream unshared(EdgeScheme scheme) {
+        return Stream.concat(host.homeOf(self).stream(), host.wide().stream())
+                .filter(router -> router.schemes().contains(scheme))
+                .mapToInt(HomeRouter::priority);
+    }
+
+    /** Whether an offered route or a catch-all takes the same requests with no lower priority, or this node has such a router itself. */
+    private boolean isCovered(HomeRouter shadow, EdgeScheme scheme) {
         return host.allRoutes()
                         .filter(route -> route.rule().equals(shadow.rule()))
                         .anyMatch(route -> route.leg(scheme)
                                 .filter(leg -> leg.priority() >= shadow.priority())
                                 .isPresent())
-                || host.homeOf(self).stream()
+                || Stream.concat(host.homeOf(self).stream(), host.wide().stream())
                         .anyMatch(router -> router.rule().equals(shadow.rule())
-                                && router.schemes().contains(scheme));
+                                && router.schemes().contains(scheme)
+                                && (router.priority() >= shadow.priority()
+                                        || !host.wide().contains(router)));
     }
 
-    private Forwarding.Closed closed(NodeOffers.HomeRouter router, EdgeScheme scheme) {
+    private Forwarding.Closed closed(HomeRouter router, EdgeScheme scheme) {
         int priority = RouterPriorities.of(self, scheme, host).standingIn(router.priority());
-        return new Forwarding.Closed(name, router.rule(), scheme, priority);
+        return new Forwarding.Closed(router.host(), router.rule(), scheme, priority);
     }
 }

@@ -14,35 +14,52 @@ import org.bolabaden.outrider.registry.NodeName;
  *
  * @param routes what each node offers, with the routes that went lately
  * @param home what each node keeps for itself
- * @param widePriorities those of this node's routers that take hosts which they do not name
+ * @param wide what this node's {@link WideRouter}s take of the host
  */
 record HostOffers(
         Map<NodeName, List<OfferedRoute>> routes,
         Map<NodeName, List<NodeOffers.HomeRouter>> home,
-        List<Integer> widePriorities) {
+        List<NodeOffers.HomeRouter> wide) {
 
     /** Of each host that a node names. */
     static Map<String, HostOffers> byHost(NodeName self, Map<NodeName, NodeOffers> offers) {
-        List<Integer> wide = Optional.ofNullable(offers.get(self))
+        List<WideRouter> wide = Optional.ofNullable(offers.get(self))
                 .flatMap(NodeOffers::facts)
-                .map(EdgeFacts::widePriorities)
+                .map(EdgeFacts::wide)
                 .orElse(List.of());
         Map<String, HostOffers> all = new TreeMap<>();
-        Function<String, HostOffers> of =
-                host -> all.computeIfAbsent(host, first -> new HostOffers(new TreeMap<>(), new TreeMap<>(), wide));
+        Function<String, HostOffers> of = host -> all.computeIfAbsent(
+                host,
+                first -> new HostOffers(
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        wide.stream()
+                                .flatMap(router -> router.at(host).stream())
+                                .toList()));
         offers.forEach((node, said) -> {
             said.routes()
                     .forEach(route -> of.apply(route.host())
                             .routes
                             .computeIfAbsent(node, first -> new ArrayList<>())
                             .add(route));
-            said.home()
+            said.home().stream()
+                    .filter(router -> node.equals(self) || !isCatchAllOfBoth(router, said, of.apply(router.host())))
                     .forEach(router -> of.apply(router.host())
                             .home
                             .computeIfAbsent(node, first -> new ArrayList<>())
                             .add(router));
         });
         return all;
+    }
+
+    /** Each node's catch-all is its own. Their priorities differ where they come from rules that have the nodes' names in them. */
+    private static boolean isCatchAllOfBoth(NodeOffers.HomeRouter router, NodeOffers said, HostOffers host) {
+        return host.wide.stream()
+                        .anyMatch(own -> own.rule().equals(router.rule())
+                                && own.schemes().equals(router.schemes()))
+                && said.facts().stream()
+                        .flatMap(facts -> facts.wide().stream())
+                        .anyMatch(wide -> wide.at(router.host()).equals(Optional.of(router)));
     }
 
     List<OfferedRoute> routesOf(NodeName node) {

@@ -51,11 +51,7 @@ final class OfferCollector {
                 roots.stream().filter(router -> door(router).isPresent()).toList();
         atDoors.forEach(this::judge);
         judgeOthers(roots.stream().filter(router -> door(router).isEmpty()), atDoors);
-        List<Integer> wide = doors.stream()
-                .flatMap(DoorRouters::widePriorities)
-                .distinct()
-                .sorted()
-                .toList();
+        List<WideRouter> wide = doors.stream().flatMap(DoorRouters::wideRouters).toList();
         return new OfferRules.Judged(List.copyOf(offered.values()), home, closed, containers, wide);
     }
 

@@ -28,14 +28,14 @@ record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
      * @param home the other routers
      * @param closed hosts that no other node may answer for
      * @param containers what is behind the routes, by the keys of their routes
-     * @param widePriorities those of the routers for visitors that take hosts which they do not name
+     * @param wide the routers for visitors that take hosts which they do not name
      */
     record Judged(
             List<OfferedRoute> offered,
             List<AtHome> home,
             Set<String> closed,
             Map<String, OwnContainer> containers,
-            List<Integer> widePriorities) {
+            List<WideRouter> wide) {
 
         /** The keys of the routes that work here, and are for this node alone. */
         Set<String> kept() {

@@ -38,7 +38,7 @@ final class OwnEdgeFacts {
             Optional<TraefikVersion> version,
             NodeEdge edge,
             OfferRules rules,
-            List<Integer> widePriorities) {
+            List<WideRouter> wide) {
         Map<EdgeScheme, EntryPoint> entryPoints = new EnumMap<>(EdgeScheme.class);
         Stream.of(EdgeScheme.values())
                 .forEach(scheme -> edge.entryPoint(scheme, config).ifPresent(door -> entryPoints.put(scheme, door)));
@@ -52,7 +52,7 @@ final class OwnEdgeFacts {
                 provable
                         && haproxyFile(settings).isPresent()
                         && entryPoints.values().stream().allMatch(OwnEdgeFacts::knowsItsVisitors),
-                widePriorities,
+                wide,
                 config.tlsOptions().values().stream()
                         .filter(options -> LocalOnlyRules.fault(options).isEmpty())
                         .map(TlsOptions::name)

@@ -98,7 +98,7 @@ final class OwnOffers {
                 traefik.http().routers().values().stream().map(Router::provider).collect(Collectors.toSet());
         history = history.seen(judged.offered(), providers, clock.instant()).without(judged.kept());
         EdgeSettings settings = EdgeSettings.read(traefik, edge.names());
-        EdgeFacts facts = OwnEdgeFacts.of(now.settings(), traefik, version, edge, rules, judged.widePriorities());
+        EdgeFacts facts = OwnEdgeFacts.of(now.settings(), traefik, version, edge, rules, judged.wide());
         publish(new Seen(Optional.of(offers(edge, judged, settings, facts)), judged.home(), judged.containers()));
         advice = Optional.of(new EdgeAdvice(
                 settings,

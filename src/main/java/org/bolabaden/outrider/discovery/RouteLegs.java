@@ -38,6 +38,7 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
                         scheme,
                         priorities.below(shared),
                         priorities.above(shared),
+                        priorities.except(shared),
                         tlsOptions(first),
                         first.needs().terms(),
                         priorities.guard(shared),

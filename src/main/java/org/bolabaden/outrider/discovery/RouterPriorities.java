@@ -3,9 +3,9 @@ package org.bolabaden.outrider.discovery;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.Rival.Kind;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.RouteLeg;
@@ -13,93 +13,75 @@ import org.bolabaden.outrider.registry.RouteLeg;
 /**
  * Where this node's routers for other nodes' routes stand among its labels, for one host at one entry point. Pure.
  *
- * <p>They stand just below the label that they stand in for, so that a node with the container serves by it. They stand just above this
- * node's own label while its container is sick, drained or away. Either way the routes of a host keep the order that they have on one
- * host.
+ * <p>The routes of a host keep the order that they have on one host. A router that stands in for a label has that label's priority. Where
+ * there is room it has one less, so that a twin which starts on this node serves at once. It stands below this node's own label, and
+ * above it while the container is sick, drained or away.
+ *
+ * <p>There is no number between 10 and 11. So a router that has to share its number with a higher route leaves that route's requests out
+ * of its rule: see {@link #except}.
  *
  * @param labels this node's own routes for the host
- * @param home this node's routers for the host that stay at home
- * @param others rule and priority of all routers that may take the host, on any node
  */
-record RouterPriorities(
-        NodeName self,
-        EdgeScheme scheme,
-        List<OfferedRoute> labels,
-        List<NodeOffers.HomeRouter> home,
-        List<Ranked> others) {
-    /** The priority of the router for hosts that no node serves. */
-    static final int LAST = 1;
-
-    /** A router's rule, empty where it names no host, and its priority. */
-    record Ranked(String rule, int priority) {}
+record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> labels, List<Rival> rivals) {
 
     /** Of one host, by what the nodes offer for it. */
     static RouterPriorities of(NodeName self, EdgeScheme scheme, HostOffers host) {
         List<OfferedRoute> labels = host.routesOf(self).stream()
                 .filter(route -> route.leg(scheme).isPresent())
                 .toList();
-        List<NodeOffers.HomeRouter> home = host.homeOf(self).stream()
-                .filter(router -> router.schemes().contains(scheme))
-                .toList();
-        List<Ranked> others = Stream.of(
-                        host.allRoutes()
-                                .flatMap(route ->
-                                        route
-                                                .leg(scheme)
-                                                .map(leg -> new Ranked(route.rule(), leg.priority()))
-                                                .stream()),
-                        host.allHome()
-                                .filter(router -> router.schemes().contains(scheme))
-                                .map(router -> new Ranked(router.rule(), router.priority())),
-                        host.widePriorities().stream().map(priority -> new Ranked("", priority)))
-                .flatMap(Function.identity())
-                .toList();
-        return new RouterPriorities(self, scheme, labels, home, others);
+        return new RouterPriorities(self, scheme, labels, Rival.of(self, scheme, host));
     }
 
-    /** Below every label of that route. */
+    /** The usual priority of a route's routers: below this node's own label for it, if there is one. */
     int below(SharedRoute shared) {
         String rule = shared.route().rule();
-        int claimed = Stream.concat(shared.owners().values().stream(), shared.apart().values().stream())
-                .flatMap(route -> route.leg(scheme).stream())
-                .mapToInt(OfferedLeg::priority)
-                .min()
-                .orElse(0);
-        int[] atHome = home.stream()
+        int claimed = claimed(shared);
+        int[] atHome = rivals(Kind.HOME)
                 .filter(router ->
-                        router.rule().isEmpty() || (router.rule().equals(rule) && router.priority() >= claimed))
-                .mapToInt(NodeOffers.HomeRouter::priority)
+                        router.rule().isEmpty() || (router.rule().equals(rule) && router.priority() > claimed))
+                .mapToInt(Rival::priority)
                 .toArray();
-        int lowest = IntStream.of(atHome).reduce(claimed, Math::min);
-        boolean here = shared.isClaimedBy(self) || atHome.length > 0;
-        return here ? unlessZero(lowest - 1, -1) : standingIn(lowest);
+        if (shared.isClaimedBy(self) || atHome.length > 0 || isKeptAtHome(rule, claimed)) {
+            return PriorityScale.below(IntStream.of(atHome).reduce(claimed, Math::min));
+        }
+        return tiesWithCatchAll(claimed) && canRise(shared, claimed)
+                ? PriorityScale.above(claimed)
+                : standingIn(claimed);
     }
 
-    /** For a label that this node does not have: one below it, unless another route may need that place, and above the router for no host. */
+    /** For a router that this node does not have: one below it, unless another route or its guard may need that place. */
     int standingIn(int priority) {
-        boolean taken =
-                others.stream().anyMatch(other -> other.priority() < priority && other.priority() >= priority - 2);
-        return Math.max(LAST + 1, taken ? priority : priority - 1);
+        boolean taken = priority - 1 <= PriorityScale.PATTERNS
+                || rivals.stream().anyMatch(other -> other.priority() < priority && other.priority() >= priority - 2);
+        return taken ? priority : priority - 1;
     }
 
     /**
      * Just above this node's own label, or the one that it had lately: a container that comes back shall be checked first.
      *
-     * @return empty where this node has no such label, or another router stands right there
+     * @return empty where this node has no such label, or a router with an unknown rule stands right there
      */
     OptionalInt above(SharedRoute shared) {
-        return own(shared)
-                .filter(label -> !shared.apart().containsKey(self)
-                        && (shared.owners().containsKey(self) || label.isOfTheSame(shared.route())))
-                .flatMap(label -> label.leg(scheme))
-                .filter(leg -> others.stream()
-                        .filter(other -> !other.rule().equals(shared.route().rule()))
-                        .flatMapToInt(other -> IntStream.of(other.priority(), Math.max(LAST + 1, other.priority())))
-                        .noneMatch(
-                                priority -> priority > leg.priority() && priority <= unlessZero(leg.priority() + 1, 1)))
-                .map(leg -> unlessZero(leg.priority() + 1, 1))
-                .map(OptionalInt::of)
-                .orElse(OptionalInt.empty());
+        return served(shared).stream()
+                .filter(label -> canRise(shared, label))
+                .mapToInt(PriorityScale::above)
+                .findFirst();
+    }
+
+    /**
+     * The rules of requests that the route's routers leave to others, because the numbers cannot say so. These are the higher routes that
+     * they may share a number with. They are also this node's labels of equal priority: two nodes would hand their requests to and fro.
+     */
+    List<String> except(SharedRoute shared) {
+        int claimed = claimed(shared);
+        int usual = below(shared);
+        Stream<Rival> equal = rivals(Kind.LABEL).filter(label -> label.priority() == claimed && usual >= claimed);
+        Stream<Rival> higher = Stream.concat(
+                usual > claimed ? nextAbove(shared, claimed) : Stream.empty(),
+                above(shared).isPresent()
+                        ? served(shared).stream().flatMap(label -> nextAbove(shared, label))
+                        : Stream.empty());
+        return Stream.concat(equal, higher).map(Rival::rule).distinct().sorted().toList();
     }
 
     /** The router above this node's own label, where that label cares for the visitor's address. */
@@ -108,18 +90,66 @@ record RouterPriorities(
                 .flatMap(label -> label.leg(scheme))
                 .filter(leg -> leg.needs().terms().matter())
                 .map(leg -> {
-                    int priority = unlessZero(leg.highest() + 1, 1);
-                    List<String> except = others.stream()
+                    int priority = PriorityScale.above(leg.highest());
+                    List<String> except = rivals.stream()
+                            .filter(other -> other.kind() != Kind.WIDE)
                             .filter(other -> other.priority() > leg.priority() && other.priority() <= priority)
-                            .map(Ranked::rule)
+                            .map(Rival::rule)
                             .filter(rule -> !rule.isEmpty()
                                     && !rule.equals(shared.route().rule()))
-                            .filter(rule -> home.stream()
+                            .filter(rule -> rivals(Kind.HOME)
                                     .noneMatch(router -> router.rule().equals(rule)))
                             .distinct()
                             .toList();
                     return new RouteLeg.Guard(priority, leg.needs().terms(), except);
                 });
+    }
+
+    /** The lowest priority that a node's label gives the route. */
+    int claimed(SharedRoute shared) {
+        return claims(shared).min().orElse(0);
+    }
+
+    private IntStream claims(SharedRoute shared) {
+        return Stream.concat(shared.owners().values().stream(), shared.apart().values().stream())
+                .flatMap(route -> route.leg(scheme).stream())
+                .mapToInt(OfferedLeg::priority);
+    }
+
+    /** A catch-all that names the host is not meant: it is there for requests that no other router takes. */
+    private boolean isKeptAtHome(String rule, int priority) {
+        return rivals.contains(new Rival(rule, priority, Kind.HOME))
+                && !rivals.contains(new Rival(rule, priority, Kind.WIDE));
+    }
+
+    /** Traefik would choose by chance. The route names its host, so it shall have the requests. */
+    private boolean tiesWithCatchAll(int priority) {
+        return priority == PriorityScale.CATCH_ALL || rivals(Kind.WIDE).anyMatch(wide -> wide.priority() == priority);
+    }
+
+    private boolean canRise(SharedRoute shared, int from) {
+        return nextAbove(shared, from)
+                .allMatch(
+                        other -> OfferLimits.isRule(other.rule(), shared.route().host()));
+    }
+
+    /** The routers with the next higher priority, but for the route's own twins. */
+    private Stream<Rival> nextAbove(SharedRoute shared, int priority) {
+        int next = PriorityScale.above(priority);
+        boolean twinThere = claims(shared).anyMatch(claim -> claim == next);
+        return rivals.stream()
+                .filter(other -> other.takesRequests() && other.priority() == next)
+                .filter(other ->
+                        !(twinThere && other.rule().equals(shared.route().rule())));
+    }
+
+    /** The priority of this node's label, if its visitors may go to the route's other owners. */
+    private Optional<Integer> served(SharedRoute shared) {
+        return own(shared)
+                .filter(label -> !shared.apart().containsKey(self)
+                        && (shared.owners().containsKey(self) || label.isOfTheSame(shared.route())))
+                .flatMap(label -> label.leg(scheme))
+                .map(OfferedLeg::priority);
     }
 
     private Optional<OfferedRoute> own(SharedRoute shared) {
@@ -129,8 +159,7 @@ record RouterPriorities(
                 .findFirst();
     }
 
-    /** Traefik takes 0 for "by the length of the rule". */
-    private static int unlessZero(int priority, int other) {
-        return priority == 0 ? other : priority;
+    private Stream<Rival> rivals(Kind kind) {
+        return rivals.stream().filter(rival -> rival.kind() == kind);
     }
 }

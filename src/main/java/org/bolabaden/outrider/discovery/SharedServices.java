@@ -83,7 +83,7 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, Registr
         }
         Stream<Forwarding.Closed> shadows = hosts.entrySet().stream()
                 .filter(host -> !host.getValue().home().isEmpty() && leaves.test(host.getKey()))
-                .flatMap(host -> new HomeShadows(hops.self(), host.getKey(), host.getValue()).closed());
+                .flatMap(host -> new HomeShadows(hops.self(), host.getValue()).closed());
         List<Forwarding.Closed> closed =
                 distinct(Stream.concat(unserved.stream().map(Unserved::requests), shadows)
                         .filter(one -> !tcp.take(one.host(), one.scheme())));

@@ -12,8 +12,9 @@ import java.util.OptionalInt;
  * How this node passes on the requests of a discovered route at one of its two entry points.
  *
  * @param priority of this node's routers for it: below the labels, so that a node with the container serves by it
- * @param above their priority while this node's own container is sick, drained or away; empty: this node had none lately, or another
- *     router has that priority
+ * @param above their priority while this node's own container is sick, drained or away; empty: this node had none lately, or a router
+ *     with an unknown rule has that priority
+ * @param except rules of requests that these routers leave to others, whose priority may be no higher than theirs
  * @param tlsOptions the name of the TLS options of these routers; empty: those of the entry point
  * @param terms what the route's owners ask for
  * @param guard what this node's own label asks for; empty: nothing, or there is no such label
@@ -24,6 +25,7 @@ public record RouteLeg(
         EdgeScheme scheme,
         int priority,
         OptionalInt above,
+        List<String> except,
         Optional<String> tlsOptions,
         AddressTerms terms,
         Optional<Guard> guard,
@@ -31,6 +33,7 @@ public record RouteLeg(
         Way way) {
 
     public RouteLeg {
+        except = List.copyOf(except);
         edges = Collections.unmodifiableMap(new LinkedHashMap<>(edges));
     }
 

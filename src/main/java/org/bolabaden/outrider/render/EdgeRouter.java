@@ -63,7 +63,7 @@ public record EdgeRouter(
 
     /** The same way for other requests. */
     EdgeRouter as(String otherName, String otherRule, List<String> hosts, String asked) {
-        HopRules other = new HopRules(otherRule, hosts, rules.terms(), rules.guard(), rules.peers());
+        HopRules other = new HopRules(otherRule, rules.except(), hosts, rules.terms(), rules.guard(), rules.peers());
         return new EdgeRouter(
                 otherName,
                 other,
@@ -83,7 +83,7 @@ public record EdgeRouter(
 
     /** Which requests are the route's: free text, quote it. */
     public String rule() {
-        return rules.rule();
+        return rules.taken();
     }
 
     /** The address ranges that this node lets in, in the owner's place; empty: all. */

@@ -76,6 +76,7 @@ final class EdgeRouters {
         return route.rule().equals("Host(`" + route.host() + "`)")
                 && !leg.terms().matter()
                 && leg.guard().isEmpty()
+                && leg.except().isEmpty()
                 && !route.sticky()
                 && !plan.countedApart()
                 && !(plan.service().hasLocal() && isPassedOver(plan))
@@ -116,7 +117,13 @@ final class EdgeRouters {
         return EdgeDoor.of(leg.scheme(), route.here(), settings)
                 .map(door -> new EdgeRouter(
                         name(plan.service(), route, leg),
-                        new HopRules(route.rule(), List.of(route.host()), leg.terms(), leg.guard(), forwarding.peers()),
+                        new HopRules(
+                                route.rule(),
+                                leg.except(),
+                                List.of(route.host()),
+                                leg.terms(),
+                                leg.guard(),
+                                forwarding.peers()),
                         raised ? leg.above().orElse(leg.priority()) : leg.priority(),
                         leg.priority(),
                         door.entryPoint(),

@@ -16,6 +16,7 @@ import org.bolabaden.outrider.registry.RouteLeg;
  * matches exactly one of {@link #first}, {@link #second} and {@link #last}, whatever a visitor writes into the headers.
  *
  * @param rule the route's own
+ * @param except rules of requests that belong to other routes
  * @param hosts that it takes; more than one where routes share their routers
  * @param terms what its owners ask of requests that come from a node
  * @param guard what this node's own label asks of them
@@ -23,39 +24,52 @@ import org.bolabaden.outrider.registry.RouteLeg;
  */
 @RegisterForReflection
 public record HopRules(
-        String rule, List<String> hosts, AddressTerms terms, Optional<RouteLeg.Guard> guard, List<String> peers) {
+        String rule,
+        List<String> except,
+        List<String> hosts,
+        AddressTerms terms,
+        Optional<RouteLeg.Guard> guard,
+        List<String> peers) {
     static final String ONCE = header(Hops.HEADER, Hops.FIRST);
     static final String TWICE = header(Hops.HEADER, Hops.LAST);
     private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
 
     public HopRules {
+        except = List.copyOf(except);
         hosts = List.copyOf(hosts);
         peers = List.copyOf(peers);
     }
 
     /** Requests of visitors, and those whose hops were counted for another host. */
     public String first() {
-        return "(" + rule + ") && !(" + HOPPED + " && " + counted() + ")";
+        return "(" + taken() + ") && !(" + HOPPED + " && " + counted() + ")";
     }
 
     /** Requests that another node sent here because it believed that this node has the container. */
     public String second() {
-        return "(" + rule + ") && " + ONCE + " && " + counted() + (terms.matter() ? " && " + accepted(terms) : "");
+        return "(" + taken() + ") && " + ONCE + " && " + counted() + (terms.matter() ? " && " + accepted(terms) : "");
     }
 
     /** Requests that go no further: checks, second hops, and those of a node that has not taken care of the visitor's address. */
     public String last() {
         String ended = terms.matter() ? "(" + TWICE + " || (" + ONCE + " && !" + accepted(terms) + "))" : TWICE;
-        return "(" + rule + ") && " + ended + " && " + counted();
+        return "(" + taken() + ") && " + ended + " && " + counted();
     }
 
     /** Requests that this node's own label must not get, because it would take a node for the visitor. */
     public String refused() {
         return guard.map(own -> "(" + rule + ") && " + HOPPED + " && " + counted() + " && !" + accepted(own.terms())
-                        + own.except().stream()
-                                .map(other -> " && !(" + other + ")")
-                                .collect(Collectors.joining()))
+                        + without(own.except()))
                 .orElse("");
+    }
+
+    /** The route's requests, without those that belong to other routes. */
+    String taken() {
+        return rule + without(except);
+    }
+
+    private static String without(List<String> rules) {
+        return rules.stream().map(other -> " && !(" + other + ")").collect(Collectors.joining());
     }
 
     /** The value of {@link Hops#FOR}. Routers that several hosts share cannot name the host, and remove the header. */

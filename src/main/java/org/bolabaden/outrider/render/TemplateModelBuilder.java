@@ -120,7 +120,7 @@ public final class TemplateModelBuilder {
                 registryVersion,
                 settings.node().value(),
                 haproxy(settings, global),
-                traefik(settings, routers),
+                traefik(settings, routers, plan),
                 http,
                 tcp,
                 edges,
@@ -159,7 +159,7 @@ public final class TemplateModelBuilder {
         return (socket.startsWith("[") ? "ipv6@" : "ipv4@") + socket;
     }
 
-    private static TraefikModel traefik(NodeSettings settings, TraefikRouters routers) {
+    private static TraefikModel traefik(NodeSettings settings, TraefikRouters routers, Plan plan) {
         Optional<TraefikVersion> version = settings.traefik().version().or(routers::version);
         NodeSettings.Traefik traefik = settings.traefik();
         return new TraefikModel(
@@ -170,6 +170,7 @@ public final class TemplateModelBuilder {
                 knows(version, STRATEGIES),
                 version.map(Object::toString).orElse(""),
                 routers.catchAll(),
+                CatchAllPriority.of(routers, plan),
                 routers.newRules(),
                 !settings.rights().useLoopback());
     }

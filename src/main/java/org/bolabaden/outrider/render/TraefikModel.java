@@ -12,6 +12,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
  * @param strategies whether it knows the {@code strategy} of a load balancer
  * @param version its release, such as {@code 3.6.23}
  * @param catchAll whether hosts that nobody serves are ours to answer for
+ * @param catchAllPriority the priority of the routers for those hosts
  * @param newRules whether it is known to read rules as Traefik 3 does, without being told
  * @param byAddress whether it is to connect where the checks did, and not to look names up for itself
  */
@@ -24,6 +25,7 @@ public record TraefikModel(
         boolean strategies,
         String version,
         boolean catchAll,
+        int catchAllPriority,
         boolean newRules,
         boolean byAddress)
         implements ModelPart {}

@@ -17,6 +17,7 @@ import org.bolabaden.outrider.registry.TraefikVersion;
  * @param version its release; empty: not known
  * @param newRules whether rules without a syntax of their own are known to be in that of Traefik 3
  * @param catchAll whether ours may answer for hosts that nobody serves
+ * @param lowestOfUser the lowest priority among the user's routers
  * @param services by name; one that is missing stands alone
  * @param guarded whether somebody else's login is asked at a host
  * @param entryPoints all that Traefik has, if a router that names none would not listen at all of them; else none
@@ -25,6 +26,7 @@ public record TraefikRouters(
         Optional<TraefikVersion> version,
         boolean newRules,
         boolean catchAll,
+        int lowestOfUser,
         Map<ServiceName, OfService> services,
         Predicate<String> guarded,
         List<String> entryPoints) {
@@ -33,7 +35,7 @@ public record TraefikRouters(
 
     /** Beside nobody, in a Traefik that nothing is known of. */
     public static final TraefikRouters ALONE =
-            new TraefikRouters(Optional.empty(), true, true, Map.of(), host -> false, List.of());
+            new TraefikRouters(Optional.empty(), true, true, Integer.MAX_VALUE, Map.of(), host -> false, List.of());
 
     public TraefikRouters {
         services = Map.copyOf(services);

@@ -50,6 +50,11 @@ record ForeignRouter(
         return rule.reachOfAnyHost() == Reach.ALL;
     }
 
+    /** Returns true if the user has it for hosts that no other router takes: all hosts at any priority, or a pattern's hosts at the end. */
+    boolean takesWhatIsLeft() {
+        return !isGuessed() && CatchAlls.isOne(rule, priority <= RouterPlanner.LAST);
+    }
+
     /** Returns true if it stands for a part of a file that could not be read. */
     boolean isGuessed() {
         return middlewares.contains(FileAdapter.UNSEEN);

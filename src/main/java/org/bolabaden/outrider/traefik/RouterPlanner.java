@@ -104,13 +104,15 @@ final class RouterPlanner {
                 .forEach(service -> routers.put(
                         service.name(),
                         new RouterTls(around, planner.notes::add).complete(service, planner.of(service))));
-        boolean catchAll =
-                around.routers().stream().noneMatch(router -> router.isCatchAll() && router.priority() < LAST);
         return new Decision(
                 new TraefikRouters(
                         settings.version().or(around::version),
                         around.oldRules().map(old -> !old).orElse(false),
-                        catchAll,
+                        around.routers().stream().noneMatch(ForeignRouter::takesWhatIsLeft),
+                        around.routers().stream()
+                                .mapToInt(ForeignRouter::priority)
+                                .min()
+                                .orElse(Integer.MAX_VALUE),
                         routers,
                         planner::isGuarded,
                         around.entrances().names()),

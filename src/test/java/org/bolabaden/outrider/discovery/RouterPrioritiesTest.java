@@ -9,9 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -28,7 +26,7 @@ class RouterPrioritiesTest {
     private static final NodeName HERE = new NodeName("node1");
     private static final NodeName OTHER = new NodeName("node2");
 
-    private static List<SharedRoute> shared(Map<NodeName, NodeOffers> words) {
+    static List<SharedRoute> shared(Map<NodeName, NodeOffers> words) {
         return SharedRoutes.of(words, host -> true, host -> List.of(), NOW);
     }
 
@@ -93,16 +91,6 @@ class RouterPrioritiesTest {
         assertThat(here(here).above(all.getFirst())).isEmpty();
     }
 
-    /** Paths of one host, each with a priority that somebody wrote down. */
-    private static NodeOffers paths(String address, List<Integer> priorities) {
-        List<OfferedRoute> routes = new ArrayList<>();
-        for (int path = 0; path < priorities.size(); path++) {
-            String rule = "Host(`" + HOST + "`) && PathPrefix(`/" + path + "`)";
-            routes.add(route(HOST, rule, "r" + path, 80, NOW, priorities.get(path)));
-        }
-        return at(address, routes.toArray(OfferedRoute[]::new));
-    }
-
     @Test
     void aRouterAtHomeForOtherRequestsOfTheHostDoesNotOutrankAHigherLabelOfAnotherNode() {
         String admin = "Host(`" + HOST + "`) && PathPrefix(`/admin`)";
@@ -133,29 +121,5 @@ class RouterPrioritiesTest {
                 .toList();
 
         assertThat(asOnOneHost).isSorted().doesNotHaveDuplicates();
-    }
-
-    @Property
-    void whatRanksAboveALabelRanksAboveOurRoutersTooWhicheverNodeHasIt(
-            @ForAll @Size(max = 5) List<@IntRange(min = -3, max = 12) Integer> here,
-            @ForAll @Size(max = 5) List<@IntRange(min = -3, max = 12) Integer> there) {
-        Map<NodeName, NodeOffers> words = new TreeMap<>();
-        words.put(HERE, paths("10.8.0.1", here));
-        words.put(OTHER, paths("10.8.0.2", there));
-        List<SharedRoute> all = shared(words);
-        for (SharedRoute route : all) {
-            OptionalInt above = here(words).above(route);
-            if (above.isPresent()) {
-                int label = Offers.priority(route.owners().get(HERE));
-                assertThat(above.getAsInt()).isGreaterThan(label).isNotZero();
-                all.stream()
-                        .filter(other -> !other.equals(route))
-                        .map(other -> other.owners().containsKey(HERE)
-                                ? Offers.priority(other.owners().get(HERE))
-                                : here(words).below(other))
-                        .filter(priority -> priority > label)
-                        .forEach(priority -> assertThat(priority).isGreaterThan(above.getAsInt()));
-            }
-        }
     }
 }

@@ -77,7 +77,7 @@ class HeldPortsTest {
                 "v",
                 "node1",
                 haproxy,
-                new TraefikModel("", "", "", false, true, "", true, true, false),
+                new TraefikModel("", "", "", false, true, "", true, 1, true, false),
                 List.of(),
                 List.of(service("redis", taken), service("mail", free)),
                 List.of(),

@@ -112,7 +112,7 @@ class RenderingContextTest {
                 "v",
                 "node1",
                 haproxy,
-                new TraefikModel("", "", "", false, true, "", true, true, false),
+                new TraefikModel("", "", "", false, true, "", true, 1, true, false),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -125,6 +125,7 @@ public final class DiscoveredServices {
                 scheme,
                 priority,
                 here ? OptionalInt.of(priority + 2) : OptionalInt.empty(),
+                List.of(),
                 Optional.empty(),
                 terms,
                 Optional.of(new RouteLeg.Guard(priority + 2, terms, List.of())).filter(guard -> here && terms.matter()),

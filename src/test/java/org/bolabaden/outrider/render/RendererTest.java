@@ -35,7 +35,7 @@ class RendererTest {
                     List.of(),
                     false,
                     List.of()),
-            new TraefikModel("", "", "", false, true, "", true, true, false),
+            new TraefikModel("", "", "", false, true, "", true, 1, true, false),
             List.of(),
             List.of(),
             List.of(),

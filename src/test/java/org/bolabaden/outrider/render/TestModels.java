@@ -27,7 +27,7 @@ final class TestModels {
                         List.of(),
                         false,
                         List.of()),
-                new TraefikModel("", "", "", false, true, "", true, true, false),
+                new TraefikModel("", "", "", false, true, "", true, 1, true, false),
                 List.of(),
                 List.of(services).stream().map(name -> service(name, weight)).toList(),
                 List.of(),

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.traefik.model.Configs;
 import org.bolabaden.outrider.traefik.model.Middleware;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No login that Traefik asks for already is gone round by a router of ours. */
@@ -148,6 +149,37 @@ class RouterPlannerTest {
 
         assertThat(routers(decision)).isEqualTo(new OfService(true, true, true, 0, List.of(), List.of()));
         assertThat(decision.routers().catchAll()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            Host(`example.org`) || HostRegexp(`^(.+)$`);    0
+            HostRegexp(`.*`);                               5
+            HostRegexp(`{any:.+}`);                         2
+            PathPrefix(`/`);                                -1
+            PathRegexp(`.*`);                               0
+            ClientIP(`0.0.0.0/0`);                          1
+            !Host(`app.example.org`);                       10
+            HostRegexp(`^.+[.]example[.]org$`);             1
+            Host(`*.example.org`);                          1
+            """)
+    void outriderWritesNoCatchAllBesideTheUsersHoweverThatIsWritten(String rule, int priority) {
+        Decision decision = decide(ForeignRouter.of("rest@file", rule, List.of(), false, priority));
+
+        assertThat(decision.routers().catchAll()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            PathPrefix(`/.well-known`);                     1
+            HostRegexp(`.+`) && Path(`/`);                  1
+            HostRegexp(`^.+[.]tenants[.]example[.]org$`);   0
+            Host(`other.example.org`);                      1
+            """)
+    void aRouterForSomeRequestsIsNoCatchAll(String rule, int priority) {
+        Decision decision = decide(ForeignRouter.of("some@file", rule, List.of(), false, priority));
+
+        assertThat(decision.routers().catchAll()).isTrue();
     }
 
     @Test

@@ -1,0 +1,25 @@
+package org.bolabaden.outrider.render;
+
+import java.util.stream.IntStream;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.registry.Forwarding;
+import org.bolabaden.outrider.registry.RouteLeg;
+
+/** Finds the priority of Outrider's routers for hosts that no other router takes. It is 1, unless another router is as low. Pure. */
+final class CatchAllPriority {
+    private static final int USUAL = 1;
+    // Labels are read down to half of this, and a Traefik for 32 bits accepts it.
+    private static final int BELOW_LABELS = -TraefikRouters.ABOVE_LABELS;
+
+    private CatchAllPriority() {}
+
+    static int of(TraefikRouters routers, Plan plan) {
+        IntStream passing = plan.services().values().stream()
+                .flatMap(service -> service.service().route().stream())
+                .flatMap(route -> route.legs().stream())
+                .mapToInt(RouteLeg::priority);
+        IntStream refusing = plan.forwarding().closed().stream().mapToInt(Forwarding.Closed::priority);
+        int lowest = IntStream.concat(passing, refusing).reduce(routers.lowestOfUser(), Math::min);
+        return lowest > USUAL ? USUAL : BELOW_LABELS;
+    }
+}
