@@ -16,7 +16,6 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.BackendId;
-import org.bolabaden.outrider.registry.HostClaim;
 import org.bolabaden.outrider.sentinel.PrimaryStatus;
 import org.bolabaden.outrider.stages.Stages;
 
@@ -156,11 +155,8 @@ public final class ServiceJson {
     }
 
     /** The service of that name, or the one that answers for that host and path. */
-    static Optional<Service> service(String name, Stages stages) {
-        var plans = stages.plan().services();
-        return HostClaim.find(plans.values().stream().map(ServicePlan::service).toList(), name)
-                .map(found -> plans.get(found.name()))
-                .map(plan -> service(plan, stages.health().snapshot(), stages.proxies(), stages));
+    static Service service(String name, Stages stages) {
+        return service(AskedService.find(name, stages), stages.health().snapshot(), stages.proxies(), stages);
     }
 
     private static Service service(

@@ -10,7 +10,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Set;
-import org.bolabaden.outrider.drain.TargetParser;
 import org.bolabaden.outrider.health.Isolation;
 import org.bolabaden.outrider.plan.Proxies;
 import org.bolabaden.outrider.sentinel.MinReplicas;
@@ -52,8 +51,7 @@ public class StatusResource {
     @GET
     @Path("/services/{name}")
     public ServiceJson.Service service(String name) {
-        return ServiceJson.service(name, stages)
-                .orElseThrow(() -> new NotFoundException(TargetParser.noService(name, stages.services())));
+        return ServiceJson.service(name, stages);
     }
 
     @GET

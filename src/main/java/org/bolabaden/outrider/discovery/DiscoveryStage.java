@@ -285,6 +285,11 @@ public final class DiscoveryStage implements Stage {
         return Optional.ofNullable(offers.links().detours().get(node));
     }
 
+    /** What gets a request for {@code example.org/api} at this node; empty: no router takes it. */
+    public Optional<RequestTaker> taker(String asked) {
+        return new RequestRouters(merged, offers.seen().home(), AskedRequest.of(asked)).taker();
+    }
+
     /** What an operator may see of it. */
     public DiscoveryStatus status() {
         if (files.get().settings().discovery().isEmpty()) {

@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.api;
+
+import jakarta.ws.rs.NotFoundException;
+import java.util.Optional;
+import org.bolabaden.outrider.discovery.RequestTaker;
+import org.bolabaden.outrider.drain.TargetParser;
+import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.stages.Stages;
+
+/** Finds the service that a caller means by a name, or by a host and a path. */
+final class AskedService {
+    private AskedService() {}
+
+    /**
+     * The service of that name, or else the one that gets such a request.
+     *
+     * @throws NotFoundException if there is none; its message names the router that gets the request instead
+     */
+    static ServicePlan find(String asked, Stages stages) {
+        var plans = stages.plan().services();
+        return plans.values().stream()
+                .filter(plan -> plan.service().isCalled(asked))
+                .findFirst()
+                .or(() -> stages.discovery().taker(asked).flatMap(taker -> switch (taker) {
+                    case RequestTaker.OfService service -> Optional.ofNullable(plans.get(service.name()));
+                    case RequestTaker.OtherRouter router -> throw notServed(asked, router, stages);
+                }))
+                .orElseThrow(() -> new NotFoundException(TargetParser.noService(asked, stages.services())));
+    }
+
+    /** Without a path it may be a service's name with a typing error, which a catch-all takes like any other. */
+    private static NotFoundException notServed(String asked, RequestTaker.OtherRouter router, Stages stages) {
+        return new NotFoundException(
+                asked.contains("/")
+                        ? "no service gets this request: it " + router.told()
+                        : TargetParser.noService(asked, stages.services()) + "; a request for that host "
+                                + router.told());
+    }
+}

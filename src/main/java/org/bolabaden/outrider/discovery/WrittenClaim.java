@@ -1,0 +1,34 @@
+package org.bolabaden.outrider.discovery;
+
+import java.util.Optional;
+import org.bolabaden.outrider.discovery.RequestRouters.Candidate;
+import org.bolabaden.outrider.registry.HostClaim;
+import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.registry.Service;
+import org.bolabaden.outrider.traefik.model.Reach;
+
+/** The service of services.yaml that claims a request, and whether a label gets the request first. Pure. */
+record WrittenClaim(Service service, String host) {
+
+    static Optional<WrittenClaim> of(Registry files, AskedRequest request) {
+        return HostClaim.find(files.services().values(), request.host() + request.path())
+                .map(service -> new WrittenClaim(service, request.host()));
+    }
+
+    /** By the order that the planner of routers gives them: guards first, then the user's routers, then patterns and catch-alls. */
+    boolean losesTo(Candidate router) {
+        boolean guarded = service.site().isGuarded()
+                || service.middlewares().filter(names -> !names.isEmpty()).isPresent();
+        boolean hasPaths = !service.site().reach().paths().isEmpty();
+        if ((guarded && hasPaths) || router.priority() <= PriorityScale.PATTERNS) {
+            return false;
+        }
+        if (service.hosts().stream().noneMatch(name -> !name.isWild() && name.takes(host))) {
+            return true;
+        }
+        if (router.rule().reachOfAnyHost() != Reach.NOTHING) {
+            return router.priority() > ("Host(`" + host + "`)").length();
+        }
+        return router.login() || router.rule().reach(host) != Reach.ALL || !(guarded || hasPaths);
+    }
+}
