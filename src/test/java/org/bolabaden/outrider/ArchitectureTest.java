@@ -60,7 +60,7 @@ class ArchitectureTest {
         map.put("watch", imports("discovery health probe registry observe"));
         map.put("discovery", imports("files http names traefik registry observe"));
         map.put("docker", imports("files http traefik process registry observe"));
-        map.put("certificates", imports("files secret tls registry observe"));
+        map.put("certificates", imports("haproxy render process files secret tls registry observe"));
         map.put(
                 "peers",
                 imports(
@@ -79,17 +79,17 @@ class ArchitectureTest {
         map.put(
                 "stages",
                 imports(
-                        "outliers history overview traefik otlp docker discovery distribution haproxy render plan dns peers drain sentinel health probe registry"
+                        "outliers certificates history overview traefik otlp docker discovery distribution haproxy render plan dns peers drain sentinel health probe registry"
                                 + " observe"));
         map.put(
                 "api",
                 imports(
-                        "stages history overview docker files secret tls peers discovery distribution traefik haproxy render plan dns drain"
+                        "certificates stages history overview docker files secret tls peers discovery distribution traefik haproxy render plan dns drain"
                                 + " sentinel health probe process registry observe"));
         map.put(
                 "sidecar",
                 imports(
-                        "outliers api stages statuspage history otlp docker files systemd notify discovery distribution traefik haproxy render plan dns"
+                        "outliers certificates api stages statuspage history otlp docker files systemd notify discovery distribution traefik haproxy render plan dns"
                                 + " peers drain sentinel watch health probe process registry observe"));
         map.put(
                 "cli",

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.CertificatePlaces;
 import org.bolabaden.outrider.registry.DiscoveredRoute;
 import org.bolabaden.outrider.registry.HostClaim;
 import org.bolabaden.outrider.registry.NodeSettings;
@@ -169,8 +170,8 @@ final class PageJson {
                 return service.route().map(DiscoveredRoute::link);
             }
             NodeSettings settings = stages.settings();
-            boolean secure = settings.traefik().httpsEntryPoint().isPresent()
-                    || settings.haproxy().certificate().isPresent();
+            boolean secure =
+                    settings.traefik().httpsEntryPoint().isPresent() || CertificatePlaces.haproxyEndsTls(settings);
             return service.hosts().stream()
                     .filter(host -> service.section() == Section.HTTP
                             && !host.isWild()

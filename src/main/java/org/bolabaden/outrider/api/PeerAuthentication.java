@@ -94,6 +94,20 @@ class PeerAuthentication {
                 .orElse(Visitor.ANYBODY);
     }
 
+    /**
+     * Returns when the request is proven with that key, and means this node. The token itself and the command socket do not count.
+     *
+     * @throws NotAuthorizedException when it is not; the answer hands out a nonce
+     */
+    Proven admitProof(HttpServerRequest request, PeerKey key) {
+        Question.Signed signed = Question.read(request.getHeader("Authorization"))
+                .orElseThrow(() -> new NotAuthorizedException(
+                        "only the sidecar of another node may read this; a bearer token does not open it",
+                        Question.challenge(nonces.current())));
+        byProof(signed, key, request).requireMeans(stages.settings().node());
+        return new Proven(signed.question(), key);
+    }
+
     private Visitor admit(Path file, HttpServerRequest request) {
         PeerToken.Known known = read(file);
         Optional<Question.Signed> signed = Question.read(request.getHeader("Authorization"));

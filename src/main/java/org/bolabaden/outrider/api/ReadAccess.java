@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.peers.proof.Seal;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.stages.Stages;
 import org.jspecify.annotations.Nullable;
@@ -101,8 +102,9 @@ class ReadAccess {
                 .allMatch(path -> change
                         ? path.startsWith("/api/v1/drains/")
                                 || path.startsWith("/api/v1/primaries/")
+                                || path.equals("/api/v1/certificates/renewals")
                                 || path.equals("/api/v1/reload")
-                        : path.equals(PeersResource.LOCAL));
+                        : path.equals(PeersResource.LOCAL) || path.startsWith(Seal.PATH));
     }
 
     private void accept(HttpServerRequest request, Runnable allowed) {

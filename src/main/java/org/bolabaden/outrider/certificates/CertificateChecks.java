@@ -64,8 +64,7 @@ final class CertificateChecks {
             throw new UnusableCertificateException("an RSA key of the chain has "
                     + rsa.getModulus().bitLength() + " bits; issue it with " + LEAST_RSA_BITS + " or more");
         }
-        boolean root = one.getSubjectX500Principal().equals(one.getIssuerX500Principal());
-        if (!root && one.getSigAlgName().matches("(MD[25]|SHA1)with.*")) {
+        if (!isRoot(one) && one.getSigAlgName().matches("(MD[25]|SHA1)with.*")) {
             throw new UnusableCertificateException(
                     "a certificate of the chain is signed with " + one.getSigAlgName() + "; issue it with SHA-256");
         }
@@ -78,6 +77,10 @@ final class CertificateChecks {
         } catch (CertificateParsingException broken) {
             return false;
         }
+    }
+
+    static boolean isRoot(X509Certificate one) {
+        return one.getSubjectX500Principal().equals(one.getIssuerX500Principal());
     }
 
     static boolean isSignedBy(X509Certificate certificate, X509Certificate issuer) {

@@ -7,15 +7,22 @@ import java.util.regex.Pattern;
  * What may be said of a certificate in public.
  *
  * @param fingerprint SHA-256 of the certificate, in lower-case hex
+ * @param issuers how many certificates follow it in its chain
  */
 public record CertificateFacts(
-        NameSet names, Instant notBefore, Instant notAfter, String fingerprint, CertificateOrigin origin) {
+        NameSet names, Instant notBefore, Instant notAfter, String fingerprint, CertificateOrigin origin, int issuers) {
     private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
 
     public CertificateFacts {
         if (!FINGERPRINT.matcher(fingerprint).matches()) {
             throw new IllegalArgumentException("a fingerprint is 64 hex digits");
         }
+    }
+
+    /** One without a chain. */
+    public CertificateFacts(
+            NameSet names, Instant notBefore, Instant notAfter, String fingerprint, CertificateOrigin origin) {
+        this(names, notBefore, notAfter, fingerprint, origin, 0);
     }
 
     public boolean isExpired(Instant now) {

@@ -51,14 +51,15 @@ public final class KeyedCertificate {
                     leaf.getNotBefore().toInstant(),
                     leaf.getNotAfter().toInstant(),
                     HexFormat.of().formatHex(Sha256.digest().digest(leaf.getEncoded())),
-                    origin);
+                    origin,
+                    chain.size() - 1);
             return new KeyedCertificate(facts, chain, text.toString(), pem("PRIVATE KEY", key.getEncoded()));
         } catch (CertificateEncodingException broken) {
             throw new UnusableCertificateException("the certificate cannot be encoded");
         }
     }
 
-    private static String pem(String kind, byte[] content) {
+    static String pem(String kind, byte[] content) {
         String lines = Base64.getMimeEncoder(PEM_LINE, "\n".getBytes(StandardCharsets.US_ASCII))
                 .encodeToString(content);
         return "-----BEGIN " + kind + "-----\n" + lines + "\n-----END " + kind + "-----\n";

@@ -12,7 +12,8 @@ import java.util.function.BinaryOperator;
  * Decides between certificates for the same names, alike on every node. Pure.
  *
  * <p>A valid certificate beats one that is not valid yet, which beats an expired one. Then the latest {@code notBefore} wins, then
- * the fingerprint. By {@code notAfter}, a leaked certificate of 90 days would outlive its replacement of 45.
+ * the fingerprint. By {@code notAfter}, a leaked certificate of 90 days would outlive its replacement of 45. Of two copies of one
+ * certificate the longer chain wins, so that a forgotten issuer can be added.
  */
 public final class NewestValid {
     // A node whose clock is a little behind still takes a certificate that was issued this second.
@@ -30,7 +31,8 @@ public final class NewestValid {
     public static Comparator<CertificateFacts> at(Instant now) {
         return Comparator.comparing((CertificateFacts one) -> validity(one, now))
                 .thenComparing(CertificateFacts::notBefore)
-                .thenComparing(CertificateFacts::fingerprint);
+                .thenComparing(CertificateFacts::fingerprint)
+                .thenComparing(CertificateFacts::issuers);
     }
 
     /** The winner for each set of names. */

@@ -71,6 +71,15 @@ public final class AtomicFile {
         return prepare(file, content, old -> old.orElse(READABLE));
     }
 
+    /**
+     * The same for a secret: the content is its owner's alone from the first byte on.
+     *
+     * @throws IOException as {@link #replace}
+     */
+    public static Pending preparePrivate(Path file, byte[] content) throws IOException {
+        return prepare(file, content, old -> PRIVATE);
+    }
+
     private static Pending prepare(
             Path file, byte[] content, Function<Optional<Set<PosixFilePermission>>, Set<PosixFilePermission>> mode)
             throws IOException {

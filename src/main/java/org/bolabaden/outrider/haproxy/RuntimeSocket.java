@@ -81,6 +81,15 @@ public final class RuntimeSocket {
         return answers;
     }
 
+    /**
+     * Sends one command, which may have a payload, and returns all that HAProxy answers.
+     *
+     * @throws IOException when HAProxy does not answer in time
+     */
+    public String say(String command) throws IOException {
+        return exchange.say(command);
+    }
+
     /** Sends the commands in their order, and returns what HAProxy said to each. */
     List<RuntimeReply> send(List<Command> commands) throws IOException {
         List<RuntimeReply> replies = new ArrayList<>(commands.size());

@@ -76,6 +76,8 @@ record ProblemKind(String name, Scope scope, List<String> opens, List<String> cl
             new ProblemKind("route", Scope.SERVICE, List.of("route_contested"), List.of("route_settled")),
             new ProblemKind("dns", Scope.NODE, List.of("dns_failed"), List.of("dns_recovered")),
             new ProblemKind("edge", Scope.NODE, List.of("edge_unhealthy"), List.of("edge_healthy")),
+            new ProblemKind(
+                    "certificate", Scope.OUTPUT, List.of("certificate_trouble"), List.of("certificate_trouble_ended")),
             RECEIVER);
 
     private static final Map<String, ProblemKind> BY_EVENT = byEvent();

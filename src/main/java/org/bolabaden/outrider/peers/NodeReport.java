@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.certificates.CertificateReport;
 import org.bolabaden.outrider.discovery.NodeOffers;
 import org.bolabaden.outrider.docker.PublishedService;
 import org.bolabaden.outrider.drain.DrainId;
@@ -34,6 +35,7 @@ import org.bolabaden.outrider.registry.Registry;
  * @param containers what others reach at ports that its containers publish
  * @param deadProxies why each of its proxies that it holds for dead is, by name
  * @param vouched the keys of its routes whose containers it watches and finds well
+ * @param certificates the certificates that it holds; empty: it has no {@code certificates:}
  */
 public record NodeReport(
         NodeName node,
@@ -49,7 +51,8 @@ public record NodeReport(
         Optional<NodeOffers> offers,
         List<PublishedService> containers,
         Map<String, String> deadProxies,
-        Set<String> vouched) {
+        Set<String> vouched,
+        Optional<CertificateReport> certificates) {
     public NodeReport {
         containers = List.copyOf(containers);
         notUp = Map.copyOf(notUp);
@@ -83,7 +86,8 @@ public record NodeReport(
                 Optional.empty(),
                 List.of(),
                 Map.of(),
-                Set.of());
+                Set.of(),
+                Optional.empty());
     }
 
     /**
@@ -98,8 +102,41 @@ public record NodeReport(
     /** The same, with what its Traefik and its containers have for the others, and the proxies that are dead. */
     public NodeReport offering(Optional<NodeOffers> now, List<PublishedService> published, Map<String, String> dead) {
         return new NodeReport(
-                node, software, registry, loaded, isolated, backends, notUp, drains, left, sees, now, published, dead,
-                vouched);
+                node,
+                software,
+                registry,
+                loaded,
+                isolated,
+                backends,
+                notUp,
+                drains,
+                left,
+                sees,
+                now,
+                published,
+                dead,
+                vouched,
+                certificates);
+    }
+
+    /** The same, with the certificates that it holds. */
+    public NodeReport holding(Optional<CertificateReport> held) {
+        return new NodeReport(
+                node,
+                software,
+                registry,
+                loaded,
+                isolated,
+                backends,
+                notUp,
+                drains,
+                left,
+                sees,
+                offers,
+                containers,
+                deadProxies,
+                vouched,
+                held);
     }
 
     /** The same, with the routes that it vouches for. */
@@ -118,7 +155,8 @@ public record NodeReport(
                 offers,
                 containers,
                 deadProxies,
-                routes);
+                routes,
+                certificates);
     }
 
     /**
@@ -187,7 +225,8 @@ public record NodeReport(
                 offers,
                 containers,
                 deadProxies,
-                vouched);
+                vouched,
+                certificates);
     }
 
     /**
@@ -219,7 +258,8 @@ public record NodeReport(
                 offers,
                 containers,
                 deadProxies,
-                vouched);
+                vouched,
+                certificates);
     }
 
     /** The same, of the node by the name that is known here. */
@@ -238,6 +278,7 @@ public record NodeReport(
                 offers,
                 containers,
                 deadProxies,
-                vouched);
+                vouched,
+                certificates);
     }
 }

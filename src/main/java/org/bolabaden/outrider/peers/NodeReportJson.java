@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.certificates.CertificateReportJson;
 import org.bolabaden.outrider.discovery.OffersJson;
 import org.bolabaden.outrider.docker.PublishedServicesJson;
 import org.bolabaden.outrider.drain.Drain;
@@ -44,6 +45,7 @@ public final class NodeReportJson {
     private static final String CONTAINERS = "containers";
     private static final String DEAD_PROXIES = "dead_proxies";
     private static final String VOUCHED = "vouched";
+    private static final String CERTIFICATES = "certificates";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private NodeReportJson() {}
@@ -85,6 +87,7 @@ public final class NodeReportJson {
         view.vouched().stream()
                 .sorted()
                 .forEach(route -> root.withArrayProperty(VOUCHED).add(route));
+        view.certificates().ifPresent(held -> CertificateReportJson.write(held, root.putObject(CERTIFICATES)));
         return root.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -129,10 +132,8 @@ public final class NodeReportJson {
                         .collect(Collectors.toMap(
                                 proxy -> proxy,
                                 proxy -> text(root.path(DEAD_PROXIES).path(proxy)))),
-                bounded(root.path(VOUCHED))
-                        .valueStream()
-                        .map(JsonNode::asText)
-                        .collect(Collectors.toUnmodifiableSet()));
+                bounded(root.path(VOUCHED)).valueStream().map(JsonNode::asText).collect(Collectors.toUnmodifiableSet()),
+                CertificateReportJson.read(root.path(CERTIFICATES)));
     }
 
     private static String text(JsonNode node) {

@@ -48,6 +48,7 @@ public final class PeerStage implements Stage {
     private volatile ViewDifferences discord = ViewDifferences.NONE;
     private volatile Runnable drained = () -> {};
     private volatile Runnable offered = () -> {};
+    private volatile Runnable certified = () -> {};
     private volatile Supplier<ViewDifferences> comparison = () -> ViewDifferences.NONE;
     private final BackgroundWriter disk = new BackgroundWriter("peers-file");
     private final StateFile kept;
@@ -161,6 +162,11 @@ public final class PeerStage implements Stage {
         CertificateEvents.of("peers", look).ifPresent(events::emit);
     }
 
+    /** That listener is told when a peer holds other certificates, or begins or stops to answer. Has to be quick. */
+    public void watchCertificates(Runnable listener) {
+        certified = listener;
+    }
+
     /** What is drained, whoever said so. Has to be quick. */
     public void watchDrains(Supplier<Drains> inForce) {
         drains = inForce;
@@ -180,6 +186,9 @@ public final class PeerStage implements Stage {
             }
             if (!before.offers().equals(after.offers()) || !before.vouched().equals(after.vouched())) {
                 offered.run();
+            }
+            if (!SealedFetch.of(before).equals(SealedFetch.of(after))) {
+                certified.run();
             }
         }
     }

@@ -21,6 +21,7 @@ import java.util.Objects;
  * @param proxies who comes to the http services with the PROXY protocol
  * @param checksForwarded whether only {@code trustedProxies} may name a client's address in a header
  * @param trustedProxies their address ranges
+ * @param moreCertificates the directory with the certificates of the fleet, if {@code certificate} is another one
  */
 @RegisterForReflection
 public record HaproxyModel(
@@ -36,7 +37,8 @@ public record HaproxyModel(
         KeptModel kept,
         List<String> proxies,
         boolean checksForwarded,
-        List<String> trustedProxies)
+        List<String> trustedProxies,
+        String moreCertificates)
         implements ModelPart {
     // Nobody's by IANA, and below those that Linux gives to clients.
     private static final int OWN_PORT = 21_879;
@@ -56,7 +58,8 @@ public record HaproxyModel(
                 users,
                 proxies,
                 checksForwarded,
-                trustedProxies);
+                trustedProxies,
+                moreCertificates);
     }
 
     /** What plain HTTP binds, one {@code bind} each. */

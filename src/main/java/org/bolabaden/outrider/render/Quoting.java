@@ -5,7 +5,7 @@ public final class Quoting {
     private Quoting() {}
 
     /** One argument in haproxy.cfg: in single quotes nothing is expanded, and a line ends nowhere. */
-    static String haproxy(String text) {
+    public static String haproxy(String text) {
         StringBuilder quoted = new StringBuilder("'");
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

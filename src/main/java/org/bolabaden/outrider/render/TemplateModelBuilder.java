@@ -14,6 +14,7 @@ import org.bolabaden.outrider.observe.Version;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
+import org.bolabaden.outrider.registry.CertificatePlaces;
 import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HostName;
@@ -129,20 +130,22 @@ public final class TemplateModelBuilder {
 
     private static HaproxyModel haproxy(NodeSettings settings, boolean global) {
         NodeSettings.Haproxy haproxy = settings.haproxy();
+        Optional<String> ofFleet = CertificatePlaces.haproxyDirectory(settings).map(Object::toString);
         return new HaproxyModel(
                 global,
                 haproxy.socket().map(TemplateModelBuilder::statsSocket).orElse(""),
                 haproxy.masterSocket().orElse(""),
                 haproxy.httpBind(),
                 haproxy.httpsBind(),
-                haproxy.certificate().map(Object::toString).orElse(""),
+                haproxy.certificate().map(Object::toString).or(() -> ofFleet).orElse(""),
                 haproxy.tcpBind(),
                 haproxy.log().map(TemplateModelBuilder::logTarget).orElse(""),
                 Ipv6Model.NONE,
                 KeptModel.NOTHING,
                 haproxy.proxies(),
                 haproxy.trustedProxies().isPresent(),
-                haproxy.trustedProxies().orElse(List.of()));
+                haproxy.trustedProxies().orElse(List.of()),
+                haproxy.certificate().flatMap(own -> ofFleet).orElse(""));
     }
 
     /** A stream gets the bare lines: whoever collects it adds the time and the container by himself. */

@@ -17,7 +17,9 @@ public final class SecretDoubts {
     private static final Pattern ONE_LINE = Pattern.compile(".*(password|token|url|signature)[_-]file");
     // Those that anybody may try who can connect to us.
     private static final Set<String> TRIED = Set.of("api.token_file", "api.read_token_file", "peers.token_file");
-    private static final int SHORTEST = 16;
+    /** A token with fewer characters can be guessed. */
+    public static final int SHORTEST = 16;
+
     private static final Pattern VARIABLES = Pattern.compile(".*\\.secrets");
     private static final Pattern IN_QUOTES = Pattern.compile("([\"'\u201c\u2018\u201e]).*[\"'\u201d\u2019\u201c]");
     // What copying from a browser or a chat brings: no-break and zero-width spaces, and marks of direction.

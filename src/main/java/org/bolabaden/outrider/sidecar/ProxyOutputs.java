@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.bolabaden.outrider.certificates.HaproxyCertificateDirectory;
 import org.bolabaden.outrider.haproxy.AuthScript;
 import org.bolabaden.outrider.haproxy.BindCheck;
 import org.bolabaden.outrider.haproxy.ConfigurationCheck;
@@ -73,6 +74,7 @@ public final class ProxyOutputs {
                         new HaproxyCheck(
                                 List.of(
                                         new AuthScript(),
+                                        HaproxyCertificateDirectory.check(),
                                         configurationCheck(settings, commands),
                                         new BindCheck(() -> worker(applier))),
                                 new RenderingContext(() -> worker(applier), events)),
@@ -111,7 +113,9 @@ public final class ProxyOutputs {
         checks.put(
                 Proxy.HAPROXY,
                 new HaproxyCheck(
-                        haproxy.possible() ? List.of(new AuthScript(), haproxy) : List.of(new AuthScript()),
+                        haproxy.possible()
+                                ? List.of(new AuthScript(), HaproxyCertificateDirectory.check(), haproxy)
+                                : List.of(new AuthScript()),
                         new RenderingContext(OptionalLong::empty, event -> {})));
         EventSink quiet = event -> {};
         return endingWithUs(new Outputs(

@@ -17,6 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.certificates.CertificateStage;
 import org.bolabaden.outrider.discovery.DiscoveryStage;
 import org.bolabaden.outrider.distribution.DistributionStage;
 import org.bolabaden.outrider.dns.update.PublicRecords;
@@ -49,6 +50,7 @@ import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.overview.CauseSource;
 import org.bolabaden.outrider.peers.CheckSharingStage;
 import org.bolabaden.outrider.peers.PeerStage;
+import org.bolabaden.outrider.peers.SealedFetch;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
@@ -197,6 +199,15 @@ class SidecarWiring {
         haproxy.ifPresent(stage -> haproxyMetrics.driven(meters));
         haproxy.filter(stage -> upgraded).ifPresent(stage -> stage.applier().upgraded());
 
+        CertificateStage certificates = new CertificateStage(
+                new SealedFetch(vertx, peers, now),
+                () -> haproxy.flatMap(HaproxyStage::actual)
+                        .map(actual -> actual.worker().pid()),
+                events,
+                clock);
+        certificates.onNews(peers::publishSoon);
+        peers.watchCertificates(certificates::heard);
+
         RunningTraefik traefik =
                 RunningTraefik.following(poller, () -> containers.running().settings(), this::onRoutersChanged, events);
         TraefikMetrics traefikMetrics = new TraefikMetrics(
@@ -247,6 +258,7 @@ class SidecarWiring {
                 healthEvents,
                 primaries,
                 peers,
+                certificates,
                 drains,
                 records,
                 planner,
@@ -292,6 +304,7 @@ class SidecarWiring {
                 outliers,
                 distribution,
                 peers,
+                certificates,
                 containers,
                 discovery,
                 Chore.retryWrites(

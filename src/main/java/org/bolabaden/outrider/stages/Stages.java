@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.certificates.CertificateStage;
 import org.bolabaden.outrider.discovery.DiscoveryStage;
 import org.bolabaden.outrider.distribution.DistributionStage;
 import org.bolabaden.outrider.dns.update.PublicRecords;
@@ -73,6 +74,7 @@ public record Stages(
         HealthEventReporter healthEvents,
         PrimaryStage primaries,
         PeerStage peers,
+        CertificateStage certificates,
         DrainStage drains,
         PublicRecords records,
         PlannerThread planner,
@@ -175,7 +177,9 @@ public record Stages(
                 drains.own().toldAt(Instant.now()),
                 RemainingSessionsCounter.of(drains.inForce(), running.registry(), this::busy),
                 peers.fleet());
-        return report.offering(discovery.own(), containers.own(), deadProxies()).vouching(discovery.vouched());
+        return report.offering(discovery.own(), containers.own(), deadProxies())
+                .vouching(discovery.vouched())
+                .holding(certificates.report());
     }
 
     /** What is wrong with our own threads, by their names: one that ended or is stuck. */

@@ -1,8 +1,6 @@
 package org.bolabaden.outrider.tls;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -14,20 +12,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Private keys in PEM (RFC 7468): PKCS#8 of any kind that the JDK has, and PKCS#1, which is RSA's alone. By the JDK only: a
+ * Private keys in PEM (RFC 7468): PKCS#8 of any kind that the JDK has, PKCS#1 for RSA, and SEC1 for EC. By the JDK only: a
  * command of the node's, which lives for a tenth of a second, reads one as well. Pure.
  */
-final class PrivateKeys {
-    private static final Pattern BLOCK =
-            Pattern.compile("-----BEGIN (RSA )?PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END (?:RSA )?PRIVATE KEY-----");
+public final class PrivateKeys {
+    private static final Pattern BLOCK = Pattern.compile(
+            "-----BEGIN (RSA |EC )?PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END (?:RSA |EC )?PRIVATE KEY-----");
     private static final List<String> KINDS = List.of("EC", "RSA", "EdDSA", "RSASSA-PSS");
-    // Version 0, and the algorithm rsaEncryption without parameters, as DER (RFC 5958, RFC 8017).
-    private static final byte[] RSA_BEGINS = HexFormat.of().parseHex("020100300d06092a864886f70d0101010500");
-    private static final int SEQUENCE = 0x30;
-    private static final int OCTETS = 0x04;
-    private static final int SHORT_LENGTHS = 0x80;
+    // As DER: version 0, rsaEncryption without parameters, id-ecPublicKey, and the curves that the JDK has (RFC 5958,
+    // RFC 5480).
+    private static final byte[] VERSION = HexFormat.of().parseHex("020100");
+    private static final byte[] RSA = HexFormat.of().parseHex("300d06092a864886f70d0101010500");
+    private static final byte[] EC = HexFormat.of().parseHex("06072a8648ce3d0201");
+    private static final List<String> CURVES = List.of("06082a8648ce3d030107", "06052b81040022", "06052b81040023");
 
     private PrivateKeys() {}
 
@@ -36,10 +36,10 @@ final class PrivateKeys {
      *
      * @throws IOException when there is none, or it is of no known kind; never with any of it
      */
-    static PrivateKey read(String text) throws IOException {
+    public static PrivateKey read(String text) throws IOException {
         Matcher block = BLOCK.matcher(text);
         if (!block.find()) {
-            throw new UnusablePemException("no private key in it that is PKCS#8 or PKCS#1 and not encrypted");
+            throw new UnusablePemException("no private key in it that is PKCS#8, PKCS#1 or SEC1 and not encrypted");
         }
         byte[] content;
         try {
@@ -47,7 +47,7 @@ final class PrivateKeys {
         } catch (IllegalArgumentException broken) {
             throw new UnusablePemException("not a private key: not in base64");
         }
-        PKCS8EncodedKeySpec key = new PKCS8EncodedKeySpec(block.group(1) == null ? content : wrapped(content));
+        PKCS8EncodedKeySpec key = new PKCS8EncodedKeySpec(pkcs8(block.group(1), content));
         return KINDS.stream()
                 .flatMap(kind -> of(kind, key).stream())
                 .findFirst()
@@ -65,24 +65,21 @@ final class PrivateKeys {
         }
     }
 
-    private static byte[] wrapped(byte[] pkcs1) {
-        ByteArrayOutputStream inner = new ByteArrayOutputStream();
-        inner.writeBytes(RSA_BEGINS);
-        inner.writeBytes(element(OCTETS, pkcs1));
-        return element(SEQUENCE, inner.toByteArray());
+    private static byte[] pkcs8(@Nullable String kind, byte[] content) throws UnusablePemException {
+        if (kind == null) {
+            return content;
+        }
+        byte[] algorithm = kind.equals("RSA ") ? RSA : Der.element(Der.SEQUENCE, EC, curveOf(content));
+        return Der.element(Der.SEQUENCE, VERSION, algorithm, Der.element(Der.OCTETS, content));
     }
 
-    private static byte[] element(int tag, byte[] content) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.write(tag);
-        byte[] length = BigInteger.valueOf(content.length).toByteArray();
-        // One bit more than the number needs would be a byte too many, and DER takes the shortest form alone.
-        int skipped = length[0] == 0 && length.length > 1 ? 1 : 0;
-        if (content.length >= SHORT_LENGTHS) {
-            out.write(SHORT_LENGTHS | (length.length - skipped));
-        }
-        out.write(length, skipped, length.length - skipped);
-        out.writeBytes(content);
-        return out.toByteArray();
+    /** SEC1 names the curve in its field [0] (RFC 5915); PKCS#8 wants it in front. */
+    private static byte[] curveOf(byte[] sec1) throws UnusablePemException {
+        String digits = HexFormat.of().formatHex(sec1);
+        return CURVES.stream()
+                .filter(curve -> digits.contains("a0%02x%s".formatted(curve.length() / 2, curve)))
+                .findFirst()
+                .map(HexFormat.of()::parseHex)
+                .orElseThrow(() -> new UnusablePemException("not a private key of the curve P-256, P-384 or P-521"));
     }
 }

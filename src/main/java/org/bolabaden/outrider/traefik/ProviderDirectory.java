@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.CertificatePlaces;
 
 /**
  * What Traefik reads beside one file.
@@ -39,7 +40,8 @@ record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
         boolean complete = true;
         try {
             for (Path path : files(directory)) {
-                if (!outputs.contains(path)) {
+                // The file with the keys defines nothing that another file can refer to.
+                if (!outputs.contains(path) && !path.endsWith(CertificatePlaces.TRAEFIK_FILE)) {
                     complete &= add(path, files);
                 }
             }

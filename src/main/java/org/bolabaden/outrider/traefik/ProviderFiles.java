@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.CertificatePlaces;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 import org.bolabaden.outrider.render.Proxy;
 import org.bolabaden.outrider.render.Renderer;
@@ -22,8 +23,12 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /** Reads the user's files in the directories to which Outrider writes for Traefik. Not thread-safe. */
 final class ProviderFiles {
-    private static final Set<String> OWN_FILES =
-            Set.of(ApiRouterFile.NAME, "outrider-acme.yaml", "outrider-hop.yaml", PassedRouters.NAME);
+    private static final Set<String> OWN_FILES = Set.of(
+            CertificatePlaces.TRAEFIK_FILE,
+            ApiRouterFile.NAME,
+            "outrider-acme.yaml",
+            "outrider-hop.yaml",
+            PassedRouters.NAME);
 
     private Map<Path, Optional<String>> texts = Map.of();
     private TraefikConfig config = TraefikConfig.EMPTY;

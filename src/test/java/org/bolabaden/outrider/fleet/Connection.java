@@ -5,11 +5,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
 import java.util.List;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.bolabaden.outrider.files.Sha256;
 
 /** A visitor's connection to a node. It takes any certificate, as a stranger would who wants to get in. */
 final class Connection implements AutoCloseable {
@@ -42,6 +45,17 @@ final class Connection implements AutoCloseable {
         visit.message().writeTo(socket.getOutputStream());
         HttpMessage answer = HttpMessage.readFrom(in, visit.method().equals("HEAD"));
         return new Answer(Integer.parseInt(answer.firstLine().split(" ", 3)[1]), answer.headers(), answer.body());
+    }
+
+    /** SHA-256 of the certificate that the server showed. */
+    String fingerprint() throws IOException {
+        try {
+            byte[] shown =
+                    ((SSLSocket) socket).getSession().getPeerCertificates()[0].getEncoded();
+            return HexFormat.of().formatHex(Sha256.digest().digest(shown));
+        } catch (GeneralSecurityException unreadable) {
+            throw new IOException(unreadable);
+        }
     }
 
     /** After an upgrade: sends the bytes, and reads as many. */

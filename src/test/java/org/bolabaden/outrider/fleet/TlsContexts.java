@@ -22,6 +22,11 @@ final class TlsContexts {
 
     private TlsContexts() {}
 
+    /** One that has no session to resume: a resumed session shows the certificate of its first handshake. */
+    static SSLSocketFactory fresh() {
+        return factory(new KeyManager[0]);
+    }
+
     /** Sockets that present that certificate. */
     static SSLSocketFactory presenting(Pki.Issued issued) {
         Path bundle = issued.key().resolveSibling(UUID.randomUUID() + ".p12");

@@ -61,6 +61,18 @@ public final class Visitor implements AutoCloseable {
         }
     }
 
+    /** A connection of the caller's own, on which no request is repeated. */
+    Connection connect(String target, Visit visit) throws IOException {
+        return new Connection(sockets, address, target, visit);
+    }
+
+    /** SHA-256 of the certificate that a first visit is shown. */
+    String fingerprintAt(String target, Visit visit) throws IOException {
+        try (Connection first = new Connection(sockets, address, target, visit, TlsContexts.fresh())) {
+            return first.fingerprint();
+        }
+    }
+
     /** Asks until the answer has that status. */
     public Answer awaitStatus(int status, FleetNode node, Visit visit) {
         return await(status + " for " + visit + " at " + node.name())

@@ -71,7 +71,8 @@ class HeldPortsTest {
                 KeptModel.NOTHING,
                 List.of(),
                 false,
-                List.of());
+                List.of(),
+                "");
         TemplateModel model = new TemplateModel(
                 "1",
                 "v",

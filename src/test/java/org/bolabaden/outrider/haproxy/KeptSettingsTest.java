@@ -49,7 +49,8 @@ class KeptSettingsTest {
             KeptModel.NOTHING,
             List.of(),
             false,
-            List.of());
+            List.of(),
+            "");
     private final HaproxyModel second = new HaproxyModel(
             false,
             "/run/haproxy/admin.sock",
@@ -63,7 +64,8 @@ class KeptSettingsTest {
             KeptModel.NOTHING,
             List.of(),
             false,
-            List.of());
+            List.of(),
+            "");
 
     @Test
     void settingsOfAReplacedFileStandBeforeOursAndItsDefaultsBehind() {

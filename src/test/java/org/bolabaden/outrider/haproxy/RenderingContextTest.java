@@ -106,7 +106,8 @@ class RenderingContextTest {
                 KeptModel.NOTHING,
                 List.of(),
                 false,
-                List.of());
+                List.of(),
+                "");
         TemplateModel model = new TemplateModel(
                 "1",
                 "v",

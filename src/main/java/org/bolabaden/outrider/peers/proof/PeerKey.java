@@ -76,16 +76,34 @@ public final class PeerKey {
         return MessageDigest.isEqual(key.getEncoded(), other.key.getEncoded());
     }
 
+    /** A key for another purpose, whose proofs are worthless for this one. */
+    PeerKey derived(String purpose, String what, String forKey) {
+        return new PeerKey(macOf(bytes(purpose), bytes(what), bytes(forKey)));
+    }
+
+    /** 32 bytes by HKDF-SHA256 (RFC 5869), with this key as the salt. */
+    byte[] hkdf(byte[] secret, String info) {
+        return new PeerKey(hmac().doFinal(secret)).hmac().doFinal(bytes(info + "\1"));
+    }
+
     private String mac(byte[]... parts) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(macOf(parts));
+    }
+
+    private byte[] macOf(byte[]... parts) {
+        Mac mac = hmac();
+        for (byte[] part : parts) {
+            mac.update(ByteBuffer.allocate(Integer.BYTES).putInt(part.length).flip());
+            mac.update(part);
+        }
+        return mac.doFinal();
+    }
+
+    private Mac hmac() {
         try {
             Mac mac = Mac.getInstance(MAC);
             mac.init(key);
-            for (byte[] part : parts) {
-                mac.update(
-                        ByteBuffer.allocate(Integer.BYTES).putInt(part.length).flip());
-                mac.update(part);
-            }
-            return Base64.getUrlEncoder().withoutPadding().encodeToString(mac.doFinal());
+            return mac;
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every Java has " + MAC, impossible);
         }

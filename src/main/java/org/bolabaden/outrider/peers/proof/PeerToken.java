@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.Optional;
+import org.bolabaden.outrider.secret.SecretDoubts;
 import org.bolabaden.outrider.secret.SecretFile;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,20 @@ public final class PeerToken {
             }
             return known;
         }
+    }
+
+    /**
+     * The key of a token that may protect the private keys of certificates. Blocks as {@link #read} does.
+     *
+     * @throws IOException when there is no token, or one that can be guessed
+     */
+    public PeerKey keyForCertificates(Optional<Path> file) throws IOException {
+        Known known = read(file.orElseThrow(() -> new IOException("this node has no peers.token_file")));
+        if (known.text().length() < SecretDoubts.SHORTEST) {
+            throw new IOException(
+                    "the token in peers.token_file is shorter than " + SecretDoubts.SHORTEST + " characters");
+        }
+        return known.key();
     }
 
     /** From where it came itself. */

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.files.DirectoryListing;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.CertificatePlaces;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeSettings;
@@ -74,7 +75,9 @@ record OwnBinds(NodeSettings settings, Predicate<String> ownAddress, boolean apa
         }
         if (section == Section.HTTP && rendered("builtin:haproxy-http")) {
             binds.add(haproxy.httpBind());
-            haproxy.certificate().ifPresent(any -> binds.add(haproxy.httpsBind()));
+            if (CertificatePlaces.haproxyEndsTls(settings)) {
+                binds.add(haproxy.httpsBind());
+            }
         }
         return binds;
     }

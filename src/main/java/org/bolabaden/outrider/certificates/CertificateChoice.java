@@ -1,0 +1,40 @@
+package org.bolabaden.outrider.certificates;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Which certificates a node keeps, and which of them its proxies get. Pure. */
+final class CertificateChoice {
+    private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(30);
+
+    private CertificateChoice() {}
+
+    /**
+     * An expired certificate stays while one of the node's names needs it: the node's clock may be wrong, and then visitors accept it.
+     */
+    static boolean isWorthKeeping(CertificateFacts certificate, Supplier<Set<String>> hosts, Instant now) {
+        return !certificate.isExpired(now.minus(KEPT_AFTER_EXPIRY))
+                || hosts.get().stream().anyMatch(certificate.names()::covers);
+    }
+
+    /**
+     * Neither proxy looks at dates when two certificates have a name. So a certificate is left out if it could hide a better one: an
+     * invalid one that has a name of a valid one, or an older one whose names all stand in a newer one. A wildcard counts
+     * too, because HAProxy prefers an EC wildcard to an RSA certificate for the exact name.
+     */
+    static boolean isServed(CertificateFacts certificate, Collection<CertificateFacts> held, Instant now) {
+        List<String> names = certificate.names().names();
+        Stream<CertificateFacts> better = held.stream()
+                .filter(other ->
+                        NewestValid.isValid(other, now) && NewestValid.at(now).compare(other, certificate) > 0);
+        return NewestValid.isValid(certificate, now)
+                ? better.noneMatch(other -> other.names().names().containsAll(names))
+                : better.noneMatch(other -> names.stream().anyMatch(other.names()::covers)
+                        || other.names().names().stream().anyMatch(certificate.names()::covers));
+    }
+}

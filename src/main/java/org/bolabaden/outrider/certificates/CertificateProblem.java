@@ -1,0 +1,33 @@
+package org.bolabaden.outrider.certificates;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import org.bolabaden.outrider.observe.PrintableText;
+
+/**
+ * Something that keeps a certificate from visitors, now or soon.
+ *
+ * @param subject the file, node or names that it is about; the same while it lasts
+ * @param next what the operator can do
+ */
+public record CertificateProblem(String subject, String title, String why, String next) {
+    private static final int LONGEST = 500;
+
+    public CertificateProblem {
+        subject = PrintableText.line(subject, LONGEST);
+        title = PrintableText.line(title, LONGEST);
+        why = PrintableText.line(why, LONGEST);
+    }
+
+    /** Why a file cannot be read or written, without any of its content. */
+    static String words(IOException failed) {
+        return switch (failed) {
+            case AccessDeniedException denied -> "Outrider's user has no permission for " + denied.getFile();
+            case NoSuchFileException missing -> missing.getFile() + " does not exist";
+            case NotDirectoryException file -> file.getFile() + " is not a directory";
+            default -> String.valueOf(failed.getMessage());
+        };
+    }
+}

@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.certificates;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.files.AtomicFile;
+import org.bolabaden.outrider.files.DirectoryListing;
+import org.bolabaden.outrider.registry.CertificatePlaces;
+import org.bolabaden.outrider.render.Candidate;
+import org.bolabaden.outrider.render.OutputCheck;
+import org.bolabaden.outrider.render.Quoting;
+
+/** The directory that HAProxy's bind names, so that a reload or a restart has the same certificates as the socket gave it. */
+public final class HaproxyCertificateDirectory {
+    // HAProxy loads in alphabetical order, and shows the first certificate for unknown names.
+    private static final String PLACEHOLDER = "0-placeholder.pem";
+    static final String PREFIX = "for-";
+
+    private HaproxyCertificateDirectory() {}
+
+    /** Makes the directory before HAProxy judges a file that names it. */
+    public static OutputCheck check() {
+        return candidates ->
+                candidates.stream().flatMap(one -> prepare(one).stream()).toList();
+    }
+
+    private static Optional<String> prepare(Candidate candidate) {
+        Path output = candidate.template().output().toAbsolutePath().normalize();
+        Path directory = output.resolveSibling(CertificatePlaces.HAPROXY_DIRECTORY);
+        String named = " crt " + Quoting.haproxy(directory.toString()) + " ";
+        if (!candidate.text().contains(named)) {
+            return Optional.empty();
+        }
+        try {
+            if (AtomicFile.isPending(candidate.file())
+                    || candidate.file().equals(candidate.template().output())) {
+                make(directory);
+            } else {
+                // lint and render --dry-run judge a copy. They make nothing outside of it, and need not read the keys.
+                Path standIn = candidate.file().resolveSibling(CertificatePlaces.HAPROXY_DIRECTORY);
+                make(standIn);
+                Files.writeString(
+                        candidate.file(),
+                        candidate.text().replace(named, " crt " + Quoting.haproxy(standIn.toString()) + " "));
+            }
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(
+                    directory + ": cannot be made, and certificates: needs it: " + CertificateProblem.words(failed));
+        }
+    }
+
+    private static synchronized KeyReaders make(Path directory) throws IOException {
+        KeyReaders readers = KeyReaders.of(Objects.requireNonNull(directory.getParent()));
+        readers.makeDirectory(directory);
+        Path placeholder = directory.resolve(PLACEHOLDER);
+        readers.write(placeholder, Files.exists(placeholder) ? Files.readString(placeholder) : Placeholder.make());
+        return readers;
+    }
+
+    static void write(Path directory, List<KeyedCertificate> certificates) throws IOException {
+        KeyReaders readers = make(directory);
+        Set<Path> wanted = new HashSet<>();
+        for (KeyedCertificate certificate : certificates) {
+            Path file = directory.resolve(
+                    CertificateText.fileName(certificate.facts().names()));
+            readers.write(file, CertificateText.write(certificate));
+            wanted.add(file);
+        }
+        for (Path file : DirectoryListing.of(directory)) {
+            if (String.valueOf(file.getFileName()).startsWith(PREFIX) && !wanted.contains(file)) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+}

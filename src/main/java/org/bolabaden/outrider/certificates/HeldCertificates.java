@@ -1,0 +1,137 @@
+package org.bolabaden.outrider.certificates;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.bolabaden.outrider.files.AtomicFile;
+import org.bolabaden.outrider.files.DirectoryListing;
+import org.bolabaden.outrider.files.DurableDirectory;
+import org.bolabaden.outrider.files.StateFile;
+import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.observe.EventSink;
+
+/** This node's one certificate for each set of names, in memory and in the state directory. Safe for use by several threads. */
+final class HeldCertificates {
+    // Of a fleet that has more, something is wrong.
+    static final int MOST = 1_000;
+
+    private final Path directory;
+    private final EventSink events;
+    private final StateFile disk;
+    private final SortedMap<NameSet, KeyedCertificate> held = new TreeMap<>();
+    private final Set<NameSet> unsaved = new TreeSet<>();
+    private volatile List<KeyedCertificate> all = List.of();
+
+    /**
+     * Reads what is on the disk.
+     *
+     * @param delivered the proxies' files; they are read if the state directory was lost, so that a start takes no certificate away
+     */
+    HeldCertificates(Path stateDirectory, List<Path> delivered, EventSink events, Instant now) {
+        this.directory = stateDirectory.resolve("certificates").resolve("held");
+        this.events = events;
+        this.disk = new StateFile(events, "after a restart, certificates would have to be fetched or ordered again");
+        boolean lost = !Files.isDirectory(directory);
+        (lost ? delivered : List.of(directory)).forEach(place -> load(place, now));
+        if (!lost) {
+            unsaved.clear();
+        }
+        save();
+    }
+
+    private void load(Path place, Instant now) {
+        try {
+            if (Files.isDirectory(place)) {
+                DirectoryListing.of(place).stream()
+                        .filter(file -> file.toString().endsWith(".pem") && Files.isRegularFile(file))
+                        .forEach(file -> load(file, now));
+            } else if (Files.exists(place)) {
+                CertificateText.read(Files.readString(place, StandardCharsets.ISO_8859_1))
+                        .forEach(one -> put(one, now));
+            }
+        } catch (IOException failed) {
+            unreadable(place, CertificateProblem.words(failed));
+        } catch (UnusableCertificateException damaged) {
+            unreadable(place, String.valueOf(damaged.getMessage()));
+        }
+    }
+
+    private void unreadable(Path file, String why) {
+        events.emit(Event.warn("state_unreadable")
+                .reason(file + ": " + why + "; the certificate is fetched from a peer, if one has it"));
+    }
+
+    /** In the order of their names. */
+    List<KeyedCertificate> all() {
+        return all;
+    }
+
+    List<CertificateFacts> facts() {
+        return all.stream().map(KeyedCertificate::facts).toList();
+    }
+
+    /** Whether that certificate would be taken. */
+    synchronized boolean wants(CertificateFacts offered, Instant now) {
+        KeyedCertificate present = held.get(offered.names());
+        return present == null ? held.size() < MOST : NewestValid.at(now).compare(offered, present.facts()) > 0;
+    }
+
+    /** Takes the certificate if it beats the one that is held, and returns whether it did. */
+    synchronized boolean take(KeyedCertificate certificate, Instant now) {
+        if (!put(certificate, now)) {
+            return false;
+        }
+        save();
+        CertificateFacts facts = certificate.facts();
+        events.emit(Event.info("certificate_taken")
+                .reason(facts.names() + ": valid until " + facts.notAfter() + ", " + facts.origin()));
+        return true;
+    }
+
+    private synchronized boolean put(KeyedCertificate certificate, Instant now) {
+        boolean wanted = wants(certificate.facts(), now);
+        if (wanted) {
+            held.put(certificate.facts().names(), certificate);
+            unsaved.add(certificate.facts().names());
+            all = List.copyOf(held.values());
+        }
+        return wanted;
+    }
+
+    /** Forgets all others, and writes what the disk has refused so far. */
+    synchronized void retain(Predicate<CertificateFacts> kept) {
+        facts().stream().filter(kept.negate()).forEach(gone -> {
+            held.remove(gone.names());
+            unsaved.add(gone.names());
+            all = List.copyOf(held.values());
+        });
+        save();
+    }
+
+    private synchronized void save() {
+        if (!unsaved.isEmpty() && disk.write(this::writeUnsaved)) {
+            unsaved.clear();
+        }
+    }
+
+    private void writeUnsaved() throws IOException {
+        DurableDirectory.makePrivate(directory);
+        for (NameSet names : unsaved) {
+            Path file = directory.resolve(CertificateText.fileName(names));
+            KeyedCertificate certificate = held.get(names);
+            if (certificate == null) {
+                Files.deleteIfExists(file);
+            } else {
+                AtomicFile.replace(file, CertificateText.write(certificate).getBytes(StandardCharsets.US_ASCII));
+            }
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package org.bolabaden.outrider.certificates;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.files.AtomicFile;
+import org.bolabaden.outrider.files.DurableDirectory;
+
+/**
+ * Who may read the keys in a proxy's directory. The proxy often runs as another user than Outrider, so the directory says it:
+ *
+ * <ul>
+ *   <li>A directory that only its owner and group may enter (0750), or that hands its group down (g+s), shares the keys with that group.
+ *   <li>In any other directory the keys are for Outrider's user alone (0600).
+ * </ul>
+ *
+ * @param group the group that may read; empty: the owner alone
+ * @param closed whether the directory keeps all other users out
+ */
+record KeyReaders(Optional<Integer> group, boolean closed) {
+    private static final int SET_GROUP = 02000;
+    private static final int GROUP_ENTERS = 010;
+    private static final int OTHERS_ENTER = 01;
+
+    static KeyReaders of(Path directory) throws IOException {
+        int mode = (Integer) Files.getAttribute(directory, "unix:mode");
+        boolean closed = (mode & OTHERS_ENTER) == 0;
+        boolean shared = (mode & GROUP_ENTERS) != 0 && (closed || (mode & SET_GROUP) != 0);
+        Integer group = (Integer) Files.getAttribute(directory, "unix:gid");
+        return new KeyReaders(Optional.of(group).filter(any -> shared), closed);
+    }
+
+    /** Replaces the file, unless it has that text. Its permissions are set in either case. */
+    void write(Path file, String text) throws IOException {
+        byte[] content = text.getBytes(StandardCharsets.US_ASCII);
+        if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), content)) {
+            open(file, "rw-", "r--");
+            return;
+        }
+        try (AtomicFile.Pending pending = AtomicFile.preparePrivate(file, content)) {
+            open(pending.path(), "rw-", "r--");
+            pending.commit();
+        }
+    }
+
+    void makeDirectory(Path directory) throws IOException {
+        DurableDirectory.makePrivate(directory);
+        open(directory, "rwx", "r-x");
+    }
+
+    /** If Outrider may not give the file to the group, the closed directory around it keeps the others out. */
+    private void open(Path file, String owner, String reader) throws IOException {
+        String rest = "------";
+        if (group.isPresent() && isGivenTo(group.get(), file)) {
+            rest = reader + "---";
+        } else if (group.isPresent() && closed) {
+            rest = reader + reader;
+        }
+        Set<PosixFilePermission> mode = PosixFilePermissions.fromString(owner + rest);
+        if (!Files.getPosixFilePermissions(file).equals(mode)) {
+            Files.setPosixFilePermissions(file, mode);
+        }
+    }
+
+    private static boolean isGivenTo(Integer group, Path file) throws IOException {
+        try {
+            if (!group.equals(Files.getAttribute(file, "unix:gid"))) {
+                Files.setAttribute(file, "unix:gid", group);
+            }
+            return true;
+        } catch (FileSystemException notMember) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package org.bolabaden.outrider.certificates;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.files.StateFile;
+import org.bolabaden.outrider.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.registry.CertificatePlaces;
+import org.bolabaden.outrider.registry.NodeSettings;
+
+/**
+ * Gives the proxies their certificates: when these change, when HAProxy has a new worker, and twice a minute in case a file was removed.
+ * Not thread-safe.
+ */
+final class ProxyDelivery {
+    private static final Duration COMPARE_AGAIN = Duration.ofSeconds(30);
+
+    private final Optional<Path> traefik;
+    private final Optional<Path> haproxy;
+    private final Optional<RuntimeSocket> socket;
+    private final Supplier<Optional<Long>> worker;
+    private List<KeyedCertificate> written = List.of();
+    private long writtenUntil = System.nanoTime();
+    private Optional<Told> told = Optional.empty();
+
+    private record Told(List<KeyedCertificate> certificates, long worker) {}
+
+    /**
+     * Writes nothing yet.
+     *
+     * @param worker the process id of HAProxy's worker; empty while it does not answer
+     */
+    ProxyDelivery(NodeSettings settings, Supplier<Optional<Long>> worker) {
+        this.traefik = CertificatePlaces.traefikFile(settings);
+        this.haproxy = CertificatePlaces.haproxyDirectory(settings);
+        this.socket = settings.haproxy().socket().map(RuntimeSocket::new);
+        this.worker = worker;
+    }
+
+    /** Returns what went wrong; that is tried again with the next call. */
+    List<CertificateProblem> deliver(List<KeyedCertificate> certificates) {
+        List<CertificateProblem> problems = new ArrayList<>();
+        if (!certificates.equals(written) || System.nanoTime() - writtenUntil >= 0) {
+            traefik.flatMap(file -> write("Traefik", file, () -> TraefikCertificateFile.write(file, certificates)))
+                    .ifPresent(problems::add);
+            haproxy.flatMap(place ->
+                            write("HAProxy", place, () -> HaproxyCertificateDirectory.write(place, certificates)))
+                    .ifPresent(problems::add);
+            written = certificates;
+            writtenUntil = System.nanoTime() + (problems.isEmpty() ? COMPARE_AGAIN.toNanos() : 0);
+        }
+        tell(certificates).ifPresent(problems::add);
+        return problems;
+    }
+
+    private static Optional<CertificateProblem> write(String proxy, Path place, StateFile.Writing writing) {
+        try {
+            writing.write();
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(new CertificateProblem(
+                    place.toString(),
+                    "The certificates for " + proxy + " cannot be written",
+                    CertificateProblem.words(failed),
+                    "Let Outrider's user write " + place + "."));
+        }
+    }
+
+    private Optional<CertificateProblem> tell(List<KeyedCertificate> certificates) {
+        Optional<Told> now = worker.get().map(pid -> new Told(certificates, pid));
+        if (haproxy.isEmpty() || socket.isEmpty() || now.isEmpty() || now.equals(told)) {
+            return Optional.empty();
+        }
+        try {
+            told = Optional.empty();
+            new HaproxyCertificateSocket(socket.get(), haproxy.get()).follow(certificates);
+            told = now;
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of(new CertificateProblem(
+                    "haproxy.socket",
+                    "HAProxy does not take a certificate",
+                    String.valueOf(failed.getMessage()),
+                    "Give its socket 'level admin', or reload HAProxy, which then reads " + haproxy.get() + "."));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package org.bolabaden.outrider.peers;
+
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.certificates.CertificatePeers;
+import org.bolabaden.outrider.certificates.PeerCertificates;
+import org.bolabaden.outrider.http.HttpCaller;
+import org.bolabaden.outrider.names.HostResolver;
+import org.bolabaden.outrider.peers.proof.PeerKey;
+import org.bolabaden.outrider.peers.proof.Question;
+import org.bolabaden.outrider.peers.proof.Seal;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.NodeSettings;
+
+/** Asks peers for certificates with their keys; {@link Seal} protects them. Also where a store carries all else, they come directly. */
+public final class SealedFetch implements CertificatePeers {
+    private static final int OK = 200;
+    private static final int NOT_AUTHORIZED = 401;
+    // The first exchange of a process loads the ciphers on both sides.
+    private static final Duration DEADLINE = Duration.ofSeconds(3);
+
+    private final Vertx vertx;
+    private final HostResolver names;
+    private final PeerStage peers;
+    private final Supplier<NodeSettings> settings;
+
+    public SealedFetch(Vertx vertx, PeerStage peers, Supplier<NodeSettings> settings) {
+        this.vertx = vertx;
+        this.names = HostResolver.forClients(vertx);
+        this.peers = peers;
+        this.settings = settings;
+    }
+
+    /** What those peers say of their certificates, and whether they answer. */
+    static List<PeerCertificates> of(Peers fleet) {
+        return fleet.members().stream()
+                .map(peer -> new PeerCertificates(
+                        peer.node(),
+                        switch (peer.contact()) {
+                            case UNKNOWN -> PeerCertificates.Contact.UNKNOWN;
+                            case UP -> PeerCertificates.Contact.UP;
+                            case DOWN -> PeerCertificates.Contact.DOWN;
+                        },
+                        peer.view().filter(view -> peer.heard().isPresent()).flatMap(NodeReport::certificates)))
+                .toList();
+    }
+
+    @Override
+    public List<PeerCertificates> all() {
+        return of(peers.fleet());
+    }
+
+    @Override
+    public String fetch(NodeName peer, String fingerprint) throws IOException, InterruptedException {
+        NodeSettings now = settings.get();
+        Seal seal = new Seal();
+        PeerKey key =
+                Seal.keyOf(peers.token().keyForCertificates(now.peers().tokenFile()), fingerprint, seal.publicKey());
+        URI base = peers.fleet().of(peer).map(Peer::url).orElseThrow(() -> new IOException(peer + " is no peer"));
+        String url = base.toString().replaceFirst("/+$", "") + Seal.PATH + fingerprint;
+        NodeSettings.Peers how = now.peers().showing(now.clientCredentials());
+        try (PeerClient client = new PeerClient(vertx, names, how, DEADLINE, look -> {})) {
+            PeerClient.Answer first = ask(client, url, Map.of());
+            String nonce = Question.nonceIn(String.join(", ", first.headers().getAll("WWW-Authenticate")))
+                    .orElseThrow(() -> refusal(first));
+            Question question = new Question(peer.value(), nonce, peers.token().random());
+            PeerClient.Answer answer =
+                    ask(client, url, Map.of("Authorization", question.header(key), Seal.HEADER, seal.publicKey()));
+            if (answer.status() != OK) {
+                throw refusal(answer);
+            }
+            return seal.open(answer.body().toString(), key, question);
+        } catch (GeneralSecurityException foreign) {
+            throw new IOException("the answer is not sealed with the token of peers.token_file", foreign);
+        }
+    }
+
+    private static PeerClient.Answer ask(PeerClient client, String url, Map<String, String> headers)
+            throws IOException, InterruptedException {
+        return HttpCaller.await(client.get(url, headers, () -> {}), DEADLINE);
+    }
+
+    private static IOException refusal(PeerClient.Answer answer) {
+        return new IOException("HTTP " + answer.status()
+                + (answer.status() == NOT_AUTHORIZED
+                        ? ": it has another token in peers.token_file"
+                        : NodeReportJson.problem(answer.body().getBytes())
+                                .map(why -> ": " + why)
+                                .orElse("")));
+    }
+}

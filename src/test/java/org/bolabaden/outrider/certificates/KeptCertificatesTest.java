@@ -1,0 +1,96 @@
+package org.bolabaden.outrider.certificates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.bolabaden.outrider.files.DirectoryListing;
+import org.bolabaden.outrider.observe.Event;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is on the disk: the state directory, and the proxies' files. */
+@Tag("slow")
+class KeptCertificatesTest {
+    private static KeyedCertificate shop;
+
+    @TempDir
+    Path directory;
+
+    private final List<Event> events = new ArrayList<>();
+
+    @BeforeAll
+    static void issue(@TempDir Path place) throws Exception {
+        shop = new TestAuthority(place).issue("shop.example.org").keyed();
+    }
+
+    private HeldCertificates start(Path... delivered) {
+        return new HeldCertificates(directory.resolve("state"), List.of(delivered), events::add, Instant.now());
+    }
+
+    private static String mode(Path file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+    }
+
+    @Test
+    void aRestartFindsTheCertificateAndSkipsADamagedFile() throws IOException {
+        start().take(shop, Instant.now());
+        Path held = directory.resolve("state/certificates/held");
+        Files.writeString(
+                held.resolve("for-other.pem"), CertificateText.write(shop).substring(0, 300));
+
+        assertThat(start().all()).containsExactly(shop);
+        assertThat(events).extracting(Event::name).containsExactly("certificate_taken", "state_unreadable");
+        assertThat(mode(held)).isEqualTo("rwx------");
+    }
+
+    @Test
+    void aLostStateDirectoryIsRestoredFromEitherProxy() throws IOException {
+        Path traefik = directory.resolve("traefik.yaml");
+        Path haproxy = directory.resolve("haproxy");
+        TraefikCertificateFile.write(traefik, List.of(shop));
+        HaproxyCertificateDirectory.write(haproxy, List.of(shop));
+
+        for (Path delivered : List.of(traefik, haproxy)) {
+            DirectoryListing.delete(directory.resolve("state"));
+            assertThat(start(delivered).all()).containsExactly(shop);
+            assertThat(start().all()).containsExactly(shop);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"755, rw-------", "700, rw-------", "750, rw-r-----", "2755, rw-r-----"})
+    void theProxysDirectorySaysWhetherItsGroupReadsTheKeys(String octal, String expected) throws IOException {
+        Path file = directory.resolve("traefik.yaml");
+        Files.setAttribute(directory, "unix:mode", Integer.parseInt(octal, 8));
+
+        TraefikCertificateFile.write(file, List.of(shop));
+
+        assertThat(mode(file)).isEqualTo(expected);
+    }
+
+    @Test
+    void neitherTextNorReportShowsTheKey() {
+        ObjectNode json = new ObjectMapper().createObjectNode();
+        CertificateReport report = new CertificateReport(List.of(shop.facts()), "{\"ordering\":true}");
+        CertificateReportJson.write(report, json);
+
+        assertThat(shop + " " + json)
+                .doesNotContain(shop.keyPem().lines().skip(1).findFirst().orElseThrow());
+        assertThatCode(() -> assertThat(CertificateReportJson.read(new ObjectMapper().readTree(json.toString())))
+                        .contains(report))
+                .doesNotThrowAnyException();
+    }
+}

@@ -1,0 +1,193 @@
+package org.bolabaden.outrider.fleet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.bolabaden.outrider.fleet.CertificateFleet.SHOP;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.bolabaden.outrider.certificates.TestAuthority;
+import org.bolabaden.outrider.haproxy.RuntimeSocket;
+import org.bolabaden.outrider.peers.proof.Seal;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The life of one fleet whose certificate comes from a directory. Each test goes on where the one before ended. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SharedCertificatesIT {
+    private static final Visit VISIT = Visit.of("https://" + SHOP + "/");
+    /** On a quiet machine, the rate and the time to the first handshake are asserted as well. */
+    private static final boolean TIMED = Boolean.getBoolean("outrider.certificates.timed");
+
+    @TempDir
+    static Path directory;
+
+    private static CertificateFleet all;
+    private static FleetNode alder;
+    private static FleetNode birch;
+    private static FleetNode cedar;
+
+    @BeforeAll
+    static void start() throws IOException {
+        all = new CertificateFleet(directory);
+        alder = all.alder;
+        birch = all.birch;
+        cedar = all.cedar;
+        alder.traefik().start();
+        alder.outrider().start();
+        birch.outrider().start();
+        birch.haproxy().start();
+    }
+
+    @AfterAll
+    static void stop() {
+        if (all != null) {
+            all.close();
+        }
+    }
+
+    @Test
+    @Order(1)
+    void aCertificateInOneNodesDirectoryIsServedByTraefikAndHaproxy() throws IOException {
+        all.awaitShown(all.renewAt(alder), alder, birch);
+
+        all.fleet.visitor(Source.STRANGER).awaitStatus(200, alder, VISIT);
+        all.fleet.visitor(Source.STRANGER).awaitStatus(200, birch, VISIT);
+    }
+
+    @Test
+    @Order(2)
+    void tenRenewalsUnderLoadFailNoRequestAndReloadNothing() throws IOException {
+        String worker = haproxyWorker();
+        KeptLoad load = new KeptLoad(all.fleet, VISIT, alder, birch);
+        try (load) {
+            for (int renewal = 0; renewal < 10; renewal++) {
+                all.awaitShown(all.renewAt(renewal % 2 == 0 ? birch : alder), alder, birch);
+            }
+        }
+
+        System.out.printf(
+                "ten renewals: %d requests, %d a second at each proxy, %d failed%n",
+                load.answered(), load.perSecond() / 2, load.failures().size());
+        assertThat(load.failures()).isEmpty();
+        assertThat(load.answered()).isPositive();
+        assertThat(haproxyWorker()).isEqualTo(worker);
+        if (TIMED) {
+            assertThat(load.perSecond() / 2).isGreaterThan(480);
+        }
+    }
+
+    private static String haproxyWorker() throws IOException {
+        return new RuntimeSocket(birch.haproxy().socket().toString(), Daemon.PATIENCE)
+                .say("show info")
+                .lines()
+                .filter(line -> line.startsWith("Pid:"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    @Order(3)
+    void theProxiesServeOnAndRestartWithoutOutrider() {
+        alder.outrider().stop();
+        birch.outrider().stop();
+        alder.traefik().kill();
+        birch.haproxy().kill();
+        alder.traefik().start();
+        birch.haproxy().start();
+
+        all.awaitShown(all.issued.getLast(), alder, birch);
+    }
+
+    @Test
+    @Order(4)
+    void aNewNodeFetchesFromAPeersDiskWhileTheNodeThatImportedIsAway() {
+        birch.outrider().start();
+        cedar.traefik().start();
+        await().atMost(Daemon.PATIENCE)
+                .until(() -> birch.outrider().get("/health/started").status() == 200);
+        long began = System.nanoTime();
+        cedar.outrider().start();
+
+        all.awaitShown(all.issued.getLast(), cedar);
+
+        Duration took = Duration.ofNanos(System.nanoTime() - began);
+        System.out.printf("a new node served TLS after %d ms%n", took.toMillis());
+        if (TIMED) {
+            assertThat(took).isLessThan(Duration.ofSeconds(5));
+        }
+    }
+
+    @Test
+    @Order(5)
+    void aNodeThatWasAwayCatchesUp() throws IOException {
+        TestAuthority.Issued missed = all.renewAt(cedar);
+        all.awaitShown(missed, birch, cedar);
+
+        alder.outrider().start();
+
+        all.awaitShown(missed, alder);
+    }
+
+    @Test
+    @Order(6)
+    void afterAPartitionTheNewerCertificateWinsOnBothSides() throws IOException {
+        List<String> others = List.of(alder.privateAddress(), birch.privateAddress());
+        others.forEach(address -> all.fleet.network().blackhole(cedar.name(), address));
+        TestAuthority.Issued older = all.renewAt(alder);
+        TestAuthority.Issued newer = all.renewAt(cedar);
+        all.awaitShown(older, alder, birch);
+        all.awaitShown(newer, cedar);
+
+        others.forEach(address -> all.fleet.network().unblackhole(cedar.name(), address));
+
+        all.awaitShown(newer, alder, birch, cedar);
+    }
+
+    @Test
+    @Order(7)
+    void theTokenAsABearerTokenOpensNoKey() throws IOException {
+        String token = Files.readString(all.fleet.peersToken());
+        String api = "http://%s:%d/api/v1/local".formatted(alder.privateAddress(), NodeOutrider.API_PORT);
+        String sealed = api + "/certificates/" + all.issued.getLast().fingerprint();
+
+        assertThat(asBearer(token, api).body()).contains(all.issued.getLast().fingerprint());
+        assertThat(asBearer(token, sealed).status()).isEqualTo(401);
+    }
+
+    private static Answer asBearer(String token, String url) {
+        try (Visitor peer = birch.visitor(birch.privateAddress())) {
+            return peer.ask(
+                    alder,
+                    Visit.of(url).with("Authorization", "Bearer " + token).with(Seal.HEADER, new Seal().publicKey()));
+        }
+    }
+
+    @Test
+    @Order(9)
+    void aNodeThatWasTakenOverGetsNoKeyOnceTheOthersHaveANewToken() throws IOException {
+        TestAuthority.Issued leaked = all.issued.getLast();
+        Path old = Files.copy(all.fleet.peersToken(), cedar.directory().resolve("old_token"));
+        cedar.outrider().set("peers", "{token_file: %s, interval: 500ms}".formatted(old));
+        cedar.outrider().restart();
+        Files.writeString(all.fleet.peersToken(), UUID.randomUUID().toString());
+
+        all.awaitShown(all.renewAt(alder), alder, birch);
+
+        await().atMost(Daemon.PATIENCE)
+                .untilAsserted(() -> assertThat(cedar.outrider().json("/api/v1/peers"))
+                        .hasSize(2)
+                        .allSatisfy(
+                                peer -> assertThat(peer.path("reason").asText()).contains("401")));
+        assertThat(all.shownBy(cedar)).isEqualTo(leaked.fingerprint());
+    }
+}
