@@ -58,8 +58,9 @@ class ArchitectureTest {
         map.put("sentinel", imports("files redis secret tls names registry observe"));
         map.put("drain", imports("files registry observe"));
         map.put("watch", imports("discovery health probe registry observe"));
-        map.put("discovery", imports("files http names traefik registry observe"));
-        map.put("docker", imports("files http traefik process registry observe"));
+        map.put("ownership", imports("registry"));
+        map.put("discovery", imports("ownership overview files http names traefik registry observe"));
+        map.put("docker", imports("ownership overview files http traefik process registry observe"));
         map.put("certificates", imports("haproxy render process files secret tls registry observe"));
         map.put(
                 "peers",
@@ -89,12 +90,12 @@ class ArchitectureTest {
         map.put(
                 "sidecar",
                 imports(
-                        "outliers certificates api stages statuspage history otlp docker files systemd notify discovery distribution traefik haproxy render plan dns"
+                        "ownership outliers certificates api stages statuspage history otlp docker files systemd notify discovery distribution traefik haproxy render plan dns"
                                 + " peers drain sentinel watch health probe process registry observe"));
         map.put(
                 "cli",
                 imports(
-                        "sidecar api history overview importing docker http files secret tls notify discovery dns traefik haproxy render plan drain sentinel"
+                        "ownership sidecar api history overview importing docker http files secret tls notify discovery dns traefik haproxy render plan drain sentinel"
                                 + " health probe process registry observe"));
         return map;
     }

@@ -11,6 +11,7 @@ import org.bolabaden.outrider.discovery.DiscoveryStatus;
 import org.bolabaden.outrider.discovery.ShownRule;
 import org.bolabaden.outrider.discovery.WrittenService;
 import org.bolabaden.outrider.discovery.passthrough.PassedName;
+import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.stages.Stages;
@@ -108,6 +109,7 @@ public final class DiscoveredJson {
      * @param since when the first of them had it
      * @param nodes that have it
      * @param apart nodes that have another application under the same rule, and get none of its requests
+     * @param copies {@code pool} or {@code one-at-a-time}, where labels say so; with the latter the nodes are in the order of their turns
      */
     public record Route(
             String service,
@@ -116,7 +118,8 @@ public final class DiscoveredJson {
             boolean login,
             Instant since,
             List<String> nodes,
-            List<String> apart) {}
+            List<String> apart,
+            Optional<String> copies) {}
 
     /**
      * A router of this node that the others do not serve.
@@ -206,6 +209,9 @@ public final class DiscoveredJson {
                         service.backends().stream()
                                 .map(backend -> backend.node().value())
                                 .toList(),
-                        route.apart().stream().map(NodeName::value).toList()));
+                        route.apart().stream().map(NodeName::value).toList(),
+                        Optional.of(route.copies())
+                                .filter(said -> said != Copies.UNSAID)
+                                .map(Copies::word)));
     }
 }

@@ -117,6 +117,7 @@ final class DiscoveredCommand extends JsonCommand {
         return "from " + String.join(", ", route.nodes()) + " since "
                 + route.since().truncatedTo(ChronoUnit.SECONDS)
                 + " by " + route.rule()
+                + route.copies().map(word -> ", " + word).orElse("")
                 + (route.login() ? ", behind a login" : "")
                 + (route.apart().isEmpty()
                         ? ""

@@ -22,6 +22,9 @@ record LoadedConfiguration(NodeSettings settings, Registry registry) {
     /** With the services that labels brought, as the sidecar knew them last. */
     LoadedConfiguration discovered() {
         return new LoadedConfiguration(
-                settings, LastDiscovered.added(settings, KnownContainers.added(settings, registry)));
+                settings,
+                LastDiscovered.added(
+                        settings,
+                        KnownContainers.added(settings, registry, LastDiscovered.claims(settings, registry))));
     }
 }

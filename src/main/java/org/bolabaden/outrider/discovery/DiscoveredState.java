@@ -47,6 +47,10 @@ record DiscoveredState(Configuration files, SharedServices.Known known, SharedSe
                 && shared.routes().stream().noneMatch(SharedRoute::isGone);
     }
 
+    NodeName self() {
+        return files.registry().nameOf(files.settings().node());
+    }
+
     HopChoices choices() {
         return HopChoices.of(files.settings(), files.registry(), known.offers(), known.hops());
     }
@@ -89,7 +93,15 @@ record DiscoveredState(Configuration files, SharedServices.Known known, SharedSe
                 : new PeerEdges(files.settings(), files.registry(), known.hops().resolved()).refusals(known.offers());
         return new DiscoveryStatus(
                 true,
-                Stream.concat(home.stream(), hops.atHome()).toList(),
+                Stream.of(
+                                home.stream(),
+                                hops.atHome(),
+                                new RefusedClaims(self(), shared.routes(), shared.refused())
+                                        .atHome(choices.own()
+                                                .map(NodeOffers::routes)
+                                                .orElse(List.of())))
+                        .flatMap(some -> some)
+                        .toList(),
                 fault,
                 offered,
                 Stream.of(

@@ -4,6 +4,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,10 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
 import org.bolabaden.outrider.observe.Worker;
+import org.bolabaden.outrider.overview.Cause;
+import org.bolabaden.outrider.overview.CauseSource;
+import org.bolabaden.outrider.ownership.HeardClaims;
+import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeName;
@@ -37,7 +42,7 @@ import org.bolabaden.outrider.traefik.TraefikPoller;
  * Keeps the configuration that runs: the user's files, and a service for what any node's Traefik has from labels. Without
  * {@code discovery:} in watcher.yaml it is the files' own, and nothing here works.
  */
-public final class DiscoveryStage implements Stage {
+public final class DiscoveryStage implements Stage, CauseSource {
     private static final Duration PACE = Duration.ofSeconds(1);
     private static final Duration LONGEST_TURN = Duration.ofSeconds(60);
 
@@ -55,8 +60,11 @@ public final class DiscoveryStage implements Stage {
     private final DrainedContainers drained =
             new DrainedContainers(() -> running().registry());
     private final SilentNodes silent = new SilentNodes();
+    private final OwnerWatch owners;
     private final Worker worker;
     private volatile Supplier<Map<NodeName, Optional<NodeOffers>>> heard = Map::of;
+    private volatile Supplier<NodeContact> contact = () -> NodeContact.UNKNOWN;
+    private volatile HeardClaims claims;
     private volatile Runnable changed = () -> {};
     private volatile Consumer<BackendId> check = backend -> {};
     private volatile Runnable news = () -> {};
@@ -71,6 +79,7 @@ public final class DiscoveryStage implements Stage {
     // Of the worker.
     private final LinkWatch links;
     private Map<NodeName, NodeOffers> written;
+    private SharedServices.Known claimed;
     private boolean working;
     private boolean awaiting = true;
 
@@ -106,6 +115,7 @@ public final class DiscoveryStage implements Stage {
                 Duration.ZERO,
                 this::turn,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
+        this.owners = new OwnerWatch(stateDirectory, events, clock, worker::wake);
         this.prover = new HopProver(files, () -> offersByNode, stateDirectory, worker::wake, events);
         this.offers = new OwnOffers(
                 Optional.ofNullable(offersByNode.get(self)),
@@ -130,6 +140,8 @@ public final class DiscoveryStage implements Stage {
                     passed.through().ask(api);
                 });
         this.merged = merge(now, known(now), Optional.empty());
+        this.claimed = merged.known();
+        this.claims = RouteClaims.heard(now.settings(), now.registry(), merged.known(), clock.instant());
     }
 
     private Map<NodeName, NodeOffers> read(EventSink events) {
@@ -154,6 +166,21 @@ public final class DiscoveryStage implements Stage {
         check = checker;
         heard = peers;
         changed = follower;
+    }
+
+    /** To be called before the start: tells which of the other Outriders are heard. */
+    public void watchNodes(Supplier<NodeContact> peers) {
+        contact = peers;
+    }
+
+    /** What the nodes claim by Traefik's labels. The same object until that changes. */
+    public HeardClaims claims() {
+        return claims;
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return owners.causes(merged, now);
     }
 
     /** Has Traefik asked about these, as far as they are containers of this node. */
@@ -197,7 +224,8 @@ public final class DiscoveryStage implements Stage {
                 offersByNode,
                 offers.seen().containers(),
                 authoritiesFault.isEmpty() ? hops : hops.withoutKey(),
-                authorities.text(now.settings()));
+                authorities.text(now.settings()),
+                new NodeStates(owners.dead(), Map.of()));
     }
 
     private DiscoveredState merge(Configuration now, SharedServices.Known known, Optional<DiscoveredState> before) {
@@ -323,7 +351,9 @@ public final class DiscoveryStage implements Stage {
             keepAuthorities(now.settings());
             // Before the file: Traefik asks for a certificate as soon as it has a name.
             shareChallenges(now.settings());
-            boolean other = remerge(now);
+            owners.look(now, contact.get(), merged.choices().offers());
+            boolean other = followClaims(now);
+            other |= remerge(files.get());
             watcher.run();
             // The first files wait for the nodes, and only a new plan ends that wait.
             boolean lastAnswered = awaiting && !awaitsNodes();
@@ -333,6 +363,7 @@ public final class DiscoveryStage implements Stage {
             }
             // After visitors have what is new: a disk may take its time.
             passed.follow(now, merged.choices());
+            owners.tell(merged);
             if (!latest.equals(written) || kept.isBehind()) {
                 written = latest;
                 kept.write(() -> disk.write(latest));
@@ -341,6 +372,17 @@ public final class DiscoveryStage implements Stage {
             passed.through().withdraw(now.settings().templates());
         }
         return links.pause();
+    }
+
+    /** Returns true if a name has passed between Traefik's labels and Outrider's own, whose services come with the files. */
+    private boolean followClaims(Configuration now) {
+        SharedServices.Known known = known(now);
+        if (!known.equals(claimed) || claims.claims().stream().anyMatch(claim -> !claim.runs())) {
+            claimed = known;
+            HeardClaims next = RouteClaims.heard(now.settings(), now.registry(), known, clock.instant());
+            claims = next.equals(claims) ? claims : next;
+        }
+        return !files.get().equals(now);
     }
 
     private void shareChallenges(NodeSettings settings) {

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import org.bolabaden.outrider.discovery.ways.HopsFile;
+import org.bolabaden.outrider.ownership.HeardClaims;
+import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 
@@ -16,19 +18,31 @@ public final class LastDiscovered {
         try {
             return settings.discovery().isEmpty()
                     ? files
-                    : SharedServices.of(
-                                    settings,
-                                    files,
-                                    new SharedServices.Known(
-                                            KnownOffers.in(settings.stateDir()).read(),
-                                            Map.of(),
-                                            HopsFile.in(settings.stateDir()).read(),
-                                            new NodeAuthorities().text(settings)),
-                                    Instant.now())
+                    : SharedServices.of(settings, files, known(settings), Instant.now())
                             .registry();
         } catch (IOException unreadable) {
             // The sidecar says so; here nothing is known of them.
             return files;
         }
+    }
+
+    /** The claims of Traefik's labels, with which Outrider's own labels compete. */
+    public static HeardClaims claims(NodeSettings settings, Registry files) {
+        try {
+            return settings.discovery().isEmpty()
+                    ? HeardClaims.NONE
+                    : RouteClaims.heard(settings, files, known(settings), Instant.now());
+        } catch (IOException unreadable) {
+            return HeardClaims.NONE;
+        }
+    }
+
+    private static SharedServices.Known known(NodeSettings settings) throws IOException {
+        return new SharedServices.Known(
+                KnownOffers.in(settings.stateDir()).read(),
+                Map.of(),
+                HopsFile.in(settings.stateDir()).read(),
+                new NodeAuthorities().text(settings),
+                new NodeStates(OwnersFile.read(settings.stateDir()).dead(), Map.of()));
     }
 }

@@ -1,10 +1,9 @@
 package org.bolabaden.outrider.discovery;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import org.bolabaden.outrider.ownership.NodeHosts;
 import org.bolabaden.outrider.registry.DiscoveryRules;
-import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.traefik.model.ChainResolver;
 import org.bolabaden.outrider.traefik.model.Middleware;
@@ -20,8 +19,12 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  *
  * @param self this node: a host with its name in it is its own
  * @param names what services.yaml says of hosts
+ * @param copies what the labels say of them
  */
-record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config) {
+record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config, CopiesLabels copies) {
+    LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config) {
+        this(self, names, config, CopiesLabels.of(config, names));
+    }
 
     /** Why the router stays at home, wherever it listens; empty: it need not. */
     Optional<String> ofRouter(Router router) {
@@ -79,21 +82,11 @@ record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config)
         if (!OfferLimits.isFullName(host)) {
             return Optional.of(host + " is no full host name");
         }
-        if (hasNodeName(host)) {
+        if (NodeHosts.names(host, self)) {
             return Optional.of(host + " has this node's name in it");
         }
-        return names.takes(host)
-                ? Optional.empty()
-                : Optional.of("discovery.names in services.yaml leaves " + host + " to each node");
-    }
-
-    /** {@code dozzle.node1.example.org} and {@code node1.example.org}, but not all of a domain that a node is called. */
-    private boolean hasNodeName(String host) {
-        String name = self.value().toLowerCase(Locale.ROOT);
-        List<String> labels = List.of(name.split("\\.", -1));
-        boolean isDomain = labels.size() == 2;
-        return !isDomain
-                && !HostName.isAddress(name)
-                && List.of(host.split("\\.", -1)).contains(labels.getFirst());
+        return copies.whyAtHome(host)
+                .or(() -> Optional.of("discovery.names in services.yaml leaves " + host + " to each node")
+                        .filter(any -> !names.takes(host)));
     }
 }

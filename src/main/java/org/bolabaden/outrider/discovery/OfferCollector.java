@@ -161,7 +161,8 @@ final class OfferCollector {
                 target.sticky(),
                 legs(door.scheme(), leg),
                 now,
-                Optional.empty());
+                Optional.empty(),
+                local.copies().ofHost(host));
         offered.merge(host + " " + route.rule(), route, OfferCollector::both);
         containers.put(route.key(), OwnContainer.of(passages));
     }

@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.EdgeScheme;
 
 /**
@@ -23,6 +24,7 @@ import org.bolabaden.outrider.registry.EdgeScheme;
  * @param legs the schemes that it is served by, at least one
  * @param since when that node's Traefik had it first
  * @param gone when it had it no longer; empty: it has it
+ * @param copies what its labels say of its copies on other nodes
  */
 public record OfferedRoute(
         String router,
@@ -37,13 +39,32 @@ public record OfferedRoute(
         boolean sticky,
         Map<EdgeScheme, OfferedLeg> legs,
         Instant since,
-        Optional<Instant> gone) {
+        Optional<Instant> gone,
+        Copies copies) {
 
     public OfferedRoute {
         if (legs.isEmpty()) {
             throw new IllegalArgumentException("a route is served by HTTPS, by HTTP or by both");
         }
         legs = Collections.unmodifiableMap(new EnumMap<>(legs));
+    }
+
+    /** One whose labels say nothing of its copies. */
+    public OfferedRoute(
+            String router,
+            String service,
+            int port,
+            String rule,
+            String host,
+            boolean whole,
+            Optional<String> path,
+            boolean login,
+            boolean http2,
+            boolean sticky,
+            Map<EdgeScheme, OfferedLeg> legs,
+            Instant since,
+            Optional<Instant> gone) {
+        this(router, service, port, rule, host, whole, path, login, http2, sticky, legs, since, gone, Copies.UNSAID);
     }
 
     Optional<OfferedLeg> leg(EdgeScheme scheme) {
@@ -86,14 +107,6 @@ public record OfferedRoute(
                 && allowed().equals(other.allowed());
     }
 
-    /** Whether Traefik could not choose between both by their priorities, at an entry point that both have. */
-    boolean ranksLike(OfferedRoute other) {
-        return legs.entrySet().stream()
-                .anyMatch(own -> other.leg(own.getKey())
-                        .filter(leg -> leg.priority() == own.getValue().priority())
-                        .isPresent());
-    }
-
     /** The same with what carries over from an earlier look: its age, and its excuses. */
     OfferedRoute after(OfferedRoute known) {
         Map<EdgeScheme, OfferedLeg> next = new EnumMap<>(legs);
@@ -114,8 +127,13 @@ public record OfferedRoute(
         return with(next, since, gone);
     }
 
+    OfferedRoute with(Copies said) {
+        return new OfferedRoute(
+                router, service, port, rule, host, whole, path, login, http2, sticky, legs, since, gone, said);
+    }
+
     private OfferedRoute with(Map<EdgeScheme, OfferedLeg> otherLegs, Instant first, Optional<Instant> end) {
         return new OfferedRoute(
-                router, service, port, rule, host, whole, path, login, http2, sticky, otherLegs, first, end);
+                router, service, port, rule, host, whole, path, login, http2, sticky, otherLegs, first, end, copies);
     }
 }

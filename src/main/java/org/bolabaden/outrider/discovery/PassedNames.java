@@ -15,6 +15,8 @@ import org.bolabaden.outrider.discovery.passthrough.PassThrough;
 import org.bolabaden.outrider.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
 import org.bolabaden.outrider.names.HostResolver;
+import org.bolabaden.outrider.ownership.NameOwners;
+import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.Endpoint;
@@ -91,7 +93,7 @@ final class PassedNames {
                 fleet.nodes().peers().keySet(),
                 peers,
                 claimed.stream()
-                        .filter(host -> !SharedServices.leaves(files, host))
+                        .filter(host -> !new NameOwners(files, NodeStates.ALL_ALIVE).isLeftToLabels(host))
                         .collect(Collectors.toSet()),
                 claimed.stream()
                         .collect(Collectors.toMap(

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.files.JsonKeys;
 import org.bolabaden.outrider.observe.PrintableText;
+import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.EdgeScheme;
 
 /**
@@ -54,6 +55,9 @@ final class RouteJson {
         route.gone().ifPresent(gone -> into.put("gone", gone.toString()));
         if (route.path().isEmpty()) {
             into.put("conditional", true);
+        }
+        if (route.copies() != Copies.UNSAID) {
+            into.withObjectProperty("notes").put("copies", route.copies().word());
         }
         ObjectNode legs = into.putObject("legs");
         route.legs().forEach((scheme, leg) -> write(leg, legs.putObject(scheme.word())));
@@ -100,10 +104,19 @@ final class RouteJson {
                     from.has("gone")
                             ? Optional.of(Instant.parse(from.path("gone").asText()))
                             : Optional.empty());
-            return Optional.of(route).filter(OfferLimits::canBe);
+            return Optional.of(route.with(copies(from.path("notes").path("copies"))))
+                    .filter(OfferLimits::canBe);
         } catch (IllegalArgumentException | DateTimeException nonsense) {
             return Optional.empty();
         }
+    }
+
+    /** A word of a later release is taken for the strictest one that an offer can have. */
+    private static Copies copies(JsonNode word) {
+        if (word.isMissingNode()) {
+            return Copies.UNSAID;
+        }
+        return word.asText().equals(Copies.POOL.word()) ? Copies.POOL : Copies.ONE_AT_A_TIME;
     }
 
     private static Map<EdgeScheme, OfferedLeg> legs(JsonNode route) {

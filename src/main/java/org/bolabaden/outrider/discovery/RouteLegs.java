@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.ways.NodeDoor;
 import org.bolabaden.outrider.registry.EdgeScheme;
@@ -31,14 +32,16 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
         boolean byProxy = !proxy.isEmpty() && (proxy.containsAll(headers) || !headers.containsAll(proxy));
         List<NodeName> reached = byProxy ? proxy : headers;
         RouterPriorities priorities = priorities();
+        OptionalInt above = priorities.above(shared.asTwin(hops.self()));
+        int below = priorities.below(shared);
         return Stream.concat(reached.stream(), Stream.of(hops.self()))
                 .flatMap(node -> offered(node).stream())
                 .findFirst()
                 .map(first -> new RouteLeg(
                         scheme,
-                        priorities.below(shared),
-                        priorities.above(shared),
-                        priorities.except(shared),
+                        shared.displaces(hops.self()) ? above.orElse(below) : below,
+                        above,
+                        priorities.except(shared.asTwin(hops.self())),
                         tlsOptions(first),
                         first.needs().terms(),
                         priorities.guard(shared),

@@ -107,6 +107,7 @@ record RouteService(
                 legs,
                 hops.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN),
                 shared.since(),
-                shared.contesting());
+                shared.contesting(),
+                shared.copies());
     }
 }

@@ -1,8 +1,11 @@
 package org.bolabaden.outrider.discovery;
 
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.ServiceName;
 
@@ -10,12 +13,18 @@ import org.bolabaden.outrider.registry.ServiceName;
  * A route as all nodes serve it: the same one, whoever offers it.
  *
  * @param name of the service that it becomes
- * @param owners the nodes that have it, each with its word; where none has it, those that had it last
+ * @param owners the nodes that have it, each with its word; where none has it, those that had it last. With one copy at
+ *     a time they are in the order of their turns
  * @param apart nodes that have another application under the same name, each with its word
- * @param settled whether services.yaml says who are the owners
+ * @param listed the nodes that services.yaml gives the host to; empty: it does not say
+ * @param copies what the owners' labels say of the host
  */
 record SharedRoute(
-        ServiceName name, Map<NodeName, OfferedRoute> owners, Map<NodeName, OfferedRoute> apart, boolean settled) {
+        ServiceName name,
+        Map<NodeName, OfferedRoute> owners,
+        Map<NodeName, OfferedRoute> apart,
+        List<NodeName> listed,
+        Copies copies) {
     /** What the first one says: all that counts is the same of each. */
     OfferedRoute route() {
         return owners.values().iterator().next();
@@ -35,12 +44,28 @@ record SharedRoute(
 
     /** Those with another application of which nobody has said that it is meant so. */
     List<NodeName> contesting() {
-        return settled ? List.of() : List.copyOf(apart.keySet());
+        return listed.isEmpty() ? List.copyOf(apart.keySet()) : List.of();
     }
 
     /** Whether that node has the route, as an owner or apart. */
     boolean isClaimedBy(NodeName node) {
         return owners.containsKey(node) || apart.containsKey(node);
+    }
+
+    /** Whether that node has a container for the route, and services.yaml gives the host to other nodes. */
+    boolean displaces(NodeName node) {
+        return apart.containsKey(node) && !listed.isEmpty() && !listed.contains(node);
+    }
+
+    /** The same with a displaced node among its owners: that node's routers can stand above its label, as for a sick twin. */
+    SharedRoute asTwin(NodeName node) {
+        if (!displaces(node)) {
+            return this;
+        }
+        Map<NodeName, OfferedRoute> all = new LinkedHashMap<>(owners);
+        Map<NodeName, OfferedRoute> others = new TreeMap<>(apart);
+        all.put(node, others.remove(node));
+        return new SharedRoute(name, all, others, listed, copies);
     }
 
     boolean isGone() {

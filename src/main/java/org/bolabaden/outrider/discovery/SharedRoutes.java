@@ -3,116 +3,94 @@ package org.bolabaden.outrider.discovery;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.ownership.Claim;
+import org.bolabaden.outrider.ownership.NameOwners;
+import org.bolabaden.outrider.ownership.Ownership;
+import org.bolabaden.outrider.ownership.Refusal;
+import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * Finds out what all nodes serve from what each says of itself. Pure, and the same on every node that heard the same words.
+ * What all nodes serve: a named route for each group of twins that {@link NameOwners} lets serve. Pure, and the same on every node that
+ * heard the same words.
  *
- * <p>The same rule for the same host on two nodes is a pool, if its router, service and port have the same names there too, and
- * the same addresses are let in: nobody is to get round a node's list by another one. Else two people may have taken one name for
- * two things: then the one who had it first keeps it, and the others stay apart.
+ * @param routes by the names of their services
+ * @param refused the claims that get no visitors of other nodes
  */
-final class SharedRoutes {
+record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
+
     private static final int LONGEST_NAME = 253;
-    private static final Comparator<Claim> FIRST = Comparator.comparing(
-                    (Claim claim) -> claim.route().since())
-            .thenComparing(Claim::node)
-            .thenComparing(claim -> claim.route().router());
 
-    private SharedRoutes() {}
-
-    private record Claim(NodeName node, OfferedRoute route) {}
-
-    /**
-     * All of them, by the names of their services.
-     *
-     * @param words of every node
-     * @param takes whether a host may be served by all
-     * @param chosen the nodes whose containers a host's are, where services.yaml says so
-     */
-    static List<SharedRoute> of(
-            Map<NodeName, NodeOffers> words,
-            Predicate<String> takes,
-            Function<String, List<NodeName>> chosen,
-            Instant now) {
-        Set<String> closed = new HashSet<>();
-        words.values().forEach(word -> closed.addAll(word.closed()));
-        SortedMap<String, List<Claim>> byRule = new TreeMap<>();
-        words.forEach((node, word) -> word.routes().stream()
-                .filter(route -> !closed.contains(route.host()) && takes.test(route.host()))
-                .filter(route -> route.gone()
-                        .filter(gone -> OfferHistory.isOver(gone, now))
-                        .isEmpty())
-                .forEach(route -> byRule.computeIfAbsent(route.host() + " " + route.rule(), rule -> new ArrayList<>())
-                        .add(new Claim(node, route))));
-        Set<String> served = new HashSet<>();
-        byRule.values().stream().filter(SharedRoutes::isServed).forEach(claims -> served.add(host(claims)));
-        // Of a name that somebody serves, no earlier rule is kept: it would take requests that are his.
-        List<List<Claim>> groups = new ArrayList<>();
-        byRule.values()
-                .forEach(claims ->
-                        groups.addAll(chosen.apply(host(claims)).isEmpty() ? byRank(claims) : List.of(claims)));
-        groups.removeIf(claims -> !isServed(claims) && served.contains(host(claims)));
-        groups.forEach(claims -> claims.sort(FIRST));
-        groups.sort(Comparator.comparing(List::getFirst, FIRST));
-        SortedMap<ServiceName, SharedRoute> shared = new TreeMap<>();
-        groups.forEach(claims -> {
-            ServiceName name = name(claims.getFirst().route(), shared.keySet());
-            shared.put(name, shared(name, claims, chosen.apply(host(claims))));
-        });
-        return List.copyOf(shared.values());
-    }
-
-    /** Different applications under one rule are no contest where their priorities differ: as on one host, the higher one gets the requests. */
-    private static List<List<Claim>> byRank(List<Claim> claims) {
-        List<List<Claim>> ranks = new ArrayList<>();
-        for (Claim claim : claims.stream().sorted(FIRST).toList()) {
-            Stream.<Predicate<OfferedRoute>>of(claim.route()::isOfTheSame, claim.route()::ranksLike)
-                    .flatMap(fits -> ranks.stream()
-                            .filter(rank -> fits.test(rank.getFirst().route())))
-                    .findFirst()
-                    .ifPresentOrElse(rank -> rank.add(claim), () -> ranks.add(new ArrayList<>(List.of(claim))));
+    /** By the words of every node. */
+    static SharedRoutes of(Map<NodeName, NodeOffers> words, NameOwners owners, Instant now) {
+        Map<Claim, OfferedRoute> offered = RouteClaims.of(words, now);
+        Ownership ownership = owners.of(offered.keySet());
+        Map<String, List<Refusal>> refused = ownership.refused().stream()
+                .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
+        Map<String, Copies> copies = copies(ownership);
+        Set<ServiceName> taken = new HashSet<>(owners.files().services().keySet());
+        List<SharedRoute> routes = new ArrayList<>();
+        for (List<Claim> twins : oldestFirst(ownership)) {
+            String host = twins.getFirst().host();
+            ServiceName name = name(Objects.requireNonNull(offered.get(oldest(twins))), taken);
+            taken.add(name);
+            Copies said = Objects.requireNonNull(copies.get(host));
+            routes.add(new SharedRoute(
+                    name,
+                    byNode(twins, offered, said == Copies.ONE_AT_A_TIME ? new LinkedHashMap<>() : new TreeMap<>()),
+                    byNode(apart(twins, refused.getOrDefault(host, List.of())), offered, new TreeMap<>()),
+                    owners.files().discovery().of(host).nodes(),
+                    said));
         }
-        return ranks;
+        routes.sort(Comparator.comparing(SharedRoute::name));
+        return new SharedRoutes(List.copyOf(routes), ownership.refused());
     }
 
-    private static boolean isServed(List<Claim> claims) {
-        return claims.stream().anyMatch(claim -> claim.route().gone().isEmpty());
+    /** The strictest word of any owner holds for all routes of the host. */
+    private static Map<String, Copies> copies(Ownership ownership) {
+        Map<String, Copies> copies = new HashMap<>();
+        ownership.served().stream()
+                .flatMap(List::stream)
+                .forEach(claim -> copies.merge(claim.host(), claim.copies(), Copies::stricter));
+        return copies;
     }
 
-    private static String host(List<Claim> claims) {
-        return claims.getFirst().route().host();
+    /** The older route gets the shorter name, so that a new one renames no service. */
+    private static List<List<Claim>> oldestFirst(Ownership ownership) {
+        return ownership.served().stream()
+                .sorted(Comparator.comparing(SharedRoutes::oldest, Claim.OLDEST_FIRST))
+                .toList();
     }
 
-    private static SharedRoute shared(ServiceName name, List<Claim> claims, List<NodeName> chosen) {
-        SortedMap<NodeName, OfferedRoute> owners = new TreeMap<>();
-        SortedMap<NodeName, OfferedRoute> apart = new TreeMap<>();
-        List<Claim> present =
-                claims.stream().filter(claim -> claim.route().gone().isEmpty()).toList();
-        List<Claim> counting = present.isEmpty() ? claims : present;
-        List<Claim> meant =
-                counting.stream().filter(claim -> chosen.contains(claim.node())).toList();
-        boolean settled = !meant.isEmpty();
-        OfferedRoute first = (settled ? meant : counting).getFirst().route();
-        counting.forEach(claim -> {
-            // Nobody gets round a list of addresses, whoever says that two are one application.
-            boolean owner = settled
-                    ? meant.contains(claim) && claim.route().allowed().equals(first.allowed())
-                    : claim.route().isOfTheSame(first);
-            (owner ? owners : apart).putIfAbsent(claim.node(), claim.route());
-        });
-        return new SharedRoute(name, owners, apart, settled);
+    private static Claim oldest(List<Claim> twins) {
+        return twins.stream().min(Claim.OLDEST_FIRST).orElseThrow();
+    }
+
+    /** The living claims under the twins' rule that lost to them. */
+    private static List<Claim> apart(List<Claim> twins, List<Refusal> refused) {
+        return refused.stream()
+                .filter(refusal -> refusal.kind() != Refusal.Kind.REPLACED)
+                .filter(refusal -> refusal.holder().map(twins::contains).orElse(true))
+                .map(Refusal::claim)
+                .filter(twins.getFirst()::hasRuleOf)
+                .toList();
+    }
+
+    private static Map<NodeName, OfferedRoute> byNode(
+            List<Claim> claims, Map<Claim, OfferedRoute> offered, Map<NodeName, OfferedRoute> into) {
+        claims.forEach(claim -> into.putIfAbsent(claim.node(), Objects.requireNonNull(offered.get(claim))));
+        return into;
     }
 
     /** The host's own, for what takes all of it; else with the router's behind it. */

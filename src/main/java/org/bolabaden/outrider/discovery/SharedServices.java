@@ -6,9 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
+import org.bolabaden.outrider.ownership.NameOwners;
+import org.bolabaden.outrider.ownership.NodeStates;
+import org.bolabaden.outrider.ownership.Refusal;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
 import org.bolabaden.outrider.registry.Forwarding;
@@ -25,9 +27,10 @@ import org.bolabaden.outrider.registry.ServiceName;
  *
  * @param routes those that this node serves
  * @param unserved the routes of other nodes that it refuses
+ * @param refused the claims of all nodes that do not serve
  * @param registry with the services of the routes; the files' own where nothing is discovered
  */
-record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, Registry registry) {
+record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Refusal> refused, Registry registry) {
 
     /**
      * All that discovery knows.
@@ -35,12 +38,14 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, Registr
      * @param offers what each node says of its Traefik
      * @param containers of this node, by the keys of their routes
      * @param authorities the certificates of {@code discovery.ca_file}
+     * @param nodes which nodes are dead or renamed
      */
     record Known(
             Map<NodeName, NodeOffers> offers,
             Map<String, OwnContainer> containers,
             KnownHops hops,
-            String authorities) {}
+            String authorities,
+            NodeStates nodes) {}
 
     /**
      * Makes it. Pure.
@@ -49,18 +54,20 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, Registr
      */
     static SharedServices of(NodeSettings settings, Registry files, Known known, Instant now) {
         if (settings.discovery().isEmpty()) {
-            return new SharedServices(List.of(), List.of(), files);
+            return new SharedServices(List.of(), List.of(), List.of(), files);
         }
         HopChoices hops = HopChoices.of(settings, files, known.offers(), known.hops());
         Map<String, HostOffers> hosts = HostOffers.byHost(hops.self(), hops.offers());
-        Predicate<String> leaves = host -> leaves(files, host);
+        NameOwners owners = new NameOwners(files, known.nodes());
+        SharedRoutes all = SharedRoutes.of(hops.offers(), owners, now);
         TcpNames tcp = TcpNames.of(hops.self(), hops.offers(), hosts);
         List<Unserved> yielded = new ArrayList<>();
         Map<ServiceName, Service> discovered = new LinkedHashMap<>();
         List<SharedRoute> routes = new ArrayList<>();
-        List<Unserved> unserved = new ArrayList<>();
-        for (SharedRoute shared : SharedRoutes.of(
-                hops.offers(), leaves, host -> files.discovery().of(host).nodes(), now)) {
+        List<Unserved> unserved = new ArrayList<>(new RefusedClaims(hops.self(), all.routes(), all.refused())
+                .unserved()
+                .toList());
+        for (SharedRoute shared : all.routes()) {
             List<RouteLeg> legs = new ArrayList<>();
             tcp.unserved(hops.self(), shared).forEach(yielded::add);
             for (EdgeScheme scheme : EdgeScheme.values()) {
@@ -74,7 +81,7 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, Registr
                         Objects.requireNonNull(hosts.get(shared.route().host())));
                 choice.leg().ifPresentOrElse(legs::add, () -> choice.unserved().ifPresent(unserved::add));
             }
-            if (!legs.isEmpty() && !files.services().containsKey(shared.name())) {
+            if (!legs.isEmpty()) {
                 routes.add(shared);
                 discovered.put(
                         shared.name(),
@@ -82,20 +89,14 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, Registr
             }
         }
         Stream<Forwarding.Closed> shadows = hosts.entrySet().stream()
-                .filter(host -> !host.getValue().home().isEmpty() && leaves.test(host.getKey()))
+                .filter(host -> !host.getValue().home().isEmpty() && owners.isLeftToLabels(host.getKey()))
                 .flatMap(host -> new HomeShadows(hops.self(), host.getValue()).closed());
         List<Forwarding.Closed> closed =
                 distinct(Stream.concat(unserved.stream().map(Unserved::requests), shadows)
                         .filter(one -> !tcp.take(one.host(), one.scheme())));
         unserved.addAll(yielded);
-        return new SharedServices(routes, unserved, with(files, discovered, forwarding(settings, hops, closed, known)));
-    }
-
-    /** Whether services.yaml leaves the host to discovery. */
-    static boolean leaves(Registry files, String host) {
-        return files.discovery().takes(host)
-                && files.services().values().stream()
-                        .noneMatch(service -> service.section() == Section.HTTP && service.isCalled(host));
+        return new SharedServices(
+                routes, unserved, all.refused(), with(files, discovered, forwarding(settings, hops, closed, known)));
     }
 
     /** The highest one for each rule and scheme: several nodes may have such a router. */

@@ -5,12 +5,19 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.docker.NodeContainers.NotReached;
+import org.bolabaden.outrider.ownership.Claim;
+import org.bolabaden.outrider.ownership.HeardClaims;
+import org.bolabaden.outrider.ownership.NameOwners;
+import org.bolabaden.outrider.ownership.Refusal;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Section;
@@ -18,31 +25,44 @@ import org.bolabaden.outrider.registry.ServiceName;
 
 /**
  * Decides which pool of containers gets a name and a port that several want. What services.yaml has keeps both, and so does the older
- * pool: a new container takes nothing from one that serves. A younger pool gets a longer name, but there is no other port for it. Pure.
+ * pool: a new container takes nothing from one that serves. A younger pool gets a longer name, but there is no other port for it.
+ * {@link NameOwners} decides who gets a host name. Pure.
  */
 final class ContainerContest {
     private final Registry registry;
+    private final Set<String> hosts;
+    private final List<Refusal> lost = new ArrayList<>();
     private final Map<Integer, String> ports = new HashMap<>();
     private final SortedMap<String, ContainerPool> named = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final List<NotReached> refused = new ArrayList<>();
 
-    private ContainerContest(Registry registry) {
+    private ContainerContest(Registry registry, HeardClaims traefik) {
         this.registry = registry;
+        this.hosts = traefik.claims().stream().map(Claim::host).collect(Collectors.toSet());
         registry.services()
                 .values()
                 .forEach(service ->
                         service.port().ifPresent(port -> ports.put(port, service.name() + " of services.yaml")));
     }
 
-    static ContainerContest of(Registry registry, Map<NodeName, List<PublishedService>> offers) {
-        ContainerContest contest = new ContainerContest(registry);
-        List<ContainerPool> pools = ContainerPool.of(offers);
+    static ContainerContest of(Registry registry, Map<NodeName, List<PublishedService>> offers, HeardClaims traefik) {
+        ContainerContest contest = new ContainerContest(registry, traefik);
+        PublishedHosts owned = PublishedHosts.of(registry, offers, traefik);
+        contest.lost.addAll(owned.contested());
+        contest.refused.addAll(owned.refused());
+        List<ContainerPool> pools = ContainerPool.of(owned.offers());
         // Host names first: they cannot be made longer.
         pools.stream()
-                .filter(pool -> pool.gone().isEmpty() || pools.stream().noneMatch(pool::isReplacedBy))
+                .flatMap(pool -> pool.inItsPlace(pools, traefik.nodes()).stream())
+                .distinct()
                 .sorted(Comparator.comparing(pool -> pool.offer().section() == Section.TCP))
                 .forEach(contest::enter);
         return contest;
+    }
+
+    /** The claims that lost a host name to the other kind of label. */
+    List<Refusal> contested() {
+        return List.copyOf(lost);
     }
 
     /** The pools that become services: {@code http} first, and by name. */
@@ -54,7 +74,7 @@ final class ContainerContest {
         return served;
     }
 
-    /** The tcp pools that do not, and why. */
+    /** The containers that do not, and why. */
     List<NotReached> refused() {
         return List.copyOf(refused);
     }
@@ -62,7 +82,7 @@ final class ContainerContest {
     private void enter(ContainerPool pool) {
         PublishedService offer = pool.offer();
         if (offer.section() == Section.HTTP) {
-            if (!isWritten(offer.name()) && registry.discovery().takes(offer.name())) {
+            if (!isWritten(offer.name())) {
                 named.put(offer.name(), pool);
             }
         } else if (isWritten(offer.name())) {
@@ -87,7 +107,10 @@ final class ContainerContest {
                         offer.name(),
                         offer.project().orElse("") + "-" + offer.name(),
                         offer.name() + "-" + offer.port())
-                .filter(name -> PublishedService.isName(name) && !named.containsKey(name) && !isWritten(name))
+                .filter(name -> PublishedService.isName(name)
+                        && !named.containsKey(name)
+                        && !isWritten(name)
+                        && !hosts.contains(name.toLowerCase(Locale.ROOT)))
                 .findFirst();
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
@@ -75,12 +76,25 @@ record ContainerPool(List<Member> members, Instant since) {
         return members.getFirst().offer();
     }
 
+    /** This pool, unless it is replaced. A successor at the same port takes its place in the order; one at another port has its own. */
+    Optional<ContainerPool> inItsPlace(List<ContainerPool> pools, NodeStates nodes) {
+        List<ContainerPool> successors = ended(nodes).isEmpty()
+                ? List.of()
+                : pools.stream().filter(other -> isReplacedBy(other, nodes)).toList();
+        return successors.isEmpty()
+                ? Optional.of(this)
+                : successors.stream()
+                        .filter(other -> other.offer().port() == offer().port())
+                        .findFirst();
+    }
+
     /**
-     * Whether this pool is gone and the other has come in its place: the same containers at another port, or others at this port. A pool
+     * Whether this pool has ended and the other has come in its place: the same containers at another port, or others at this port. A pool
      * that had wanted the port while this one ran is no successor, or clients would reach another database during each restart.
      */
-    boolean isReplacedBy(ContainerPool other) {
-        return gone().filter(went -> other.gone().isEmpty()
+    private boolean isReplacedBy(ContainerPool other, NodeStates nodes) {
+        return ended(nodes)
+                .filter(went -> other.ended(nodes).isEmpty()
                         && (offer().isSameContainerAs(other.offer())
                                 || (offer().port() > 0
                                         && offer().port() == other.offer().port()
@@ -88,11 +102,17 @@ record ContainerPool(List<Member> members, Instant since) {
                 .isPresent();
     }
 
-    /** When the last of them went; empty: one runs. */
-    Optional<Instant> gone() {
-        return members.stream()
-                .flatMap(member -> member.offer().gone().stream())
-                .max(Instant::compareTo);
+    /** When the last of them went, or its node died; empty: one runs on a living node. */
+    private Optional<Instant> ended(NodeStates nodes) {
+        List<Instant> ends = members.stream()
+                .flatMap(member ->
+                        member
+                                .offer()
+                                .gone()
+                                .or(() -> Optional.ofNullable(nodes.dead().get(member.node())))
+                                .stream())
+                .toList();
+        return ends.stream().max(Instant::compareTo).filter(last -> ends.size() == members.size());
     }
 
     /** For people: {@code db of the project shop on node1, node2}. */

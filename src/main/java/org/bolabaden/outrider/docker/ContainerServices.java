@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.bolabaden.outrider.ownership.HeardClaims;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Balance;
@@ -30,10 +31,10 @@ import org.bolabaden.outrider.registry.Weight;
  */
 record ContainerServices(Registry registry, NodeName self, Set<Integer> ports) {
     /** The registry with them; as it is where there are none. */
-    Registry with(Map<NodeName, List<PublishedService>> words) {
+    Registry with(Map<NodeName, List<PublishedService>> words, HeardClaims traefik) {
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
         StringBuilder mark = new StringBuilder();
-        ContainerContest.of(registry, words).served().forEach((name, pool) -> {
+        ContainerContest.of(registry, words, traefik).served().forEach((name, pool) -> {
             Service service = service(name, pool);
             all.put(name, service);
             mark.append(name).append(service.port()).append(service.backends()).append(service.ownBinds());

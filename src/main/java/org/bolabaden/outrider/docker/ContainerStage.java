@@ -19,18 +19,19 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
 import org.bolabaden.outrider.observe.Worker;
+import org.bolabaden.outrider.overview.Cause;
+import org.bolabaden.outrider.overview.CauseSource;
+import org.bolabaden.outrider.ownership.HeardClaims;
 import org.bolabaden.outrider.process.SocketOwners;
 import org.bolabaden.outrider.registry.Configuration;
-import org.bolabaden.outrider.registry.DiscoveryRules;
 import org.bolabaden.outrider.registry.DiscoverySettings;
-import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.PeerList;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Stage;
 
 /** Adds to the user's files the services that containers of any node publish by labels of Outrider's own. */
-public final class ContainerStage implements Stage {
+public final class ContainerStage implements Stage, CauseSource {
     private static final Duration PACE = Duration.ofSeconds(10);
     private static final Duration LONGEST_TURN = Duration.ofSeconds(60);
 
@@ -40,8 +41,12 @@ public final class ContainerStage implements Stage {
     private final StateFile kept;
     private final DockerStage docker;
     private final Worker worker;
+    private final EventSink events;
+    private final Withheld withheld = new Withheld();
     private volatile Supplier<Map<NodeName, List<PublishedService>>> heard = Map::of;
     private volatile Runnable changed = () -> {};
+    private volatile Supplier<HeardClaims> claims = () -> HeardClaims.NONE;
+    private volatile HostContests contests = HostContests.of(List.of());
     private volatile Words words;
     private volatile Merged merged;
     private boolean working;
@@ -49,11 +54,15 @@ public final class ContainerStage implements Stage {
     /**
      * What containers say.
      *
-     * @param withheld host names that are this node's own
+     * @param withheld hosts and routers that are this node's own
      */
     private record Words(KnownContainers known, List<String> withheld) {}
 
-    private record Merged(Configuration files, Words words, Configuration running) {}
+    private record Merged(Configuration files, Words words, HeardClaims traefik, Configuration running) {
+        boolean isOf(Configuration otherFiles, Words otherWords, HeardClaims otherClaims) {
+            return words.equals(otherWords) && files.equals(otherFiles) && traefik.equals(otherClaims);
+        }
+    }
 
     /**
      * Knows what an earlier process knew, and asks nobody yet.
@@ -64,6 +73,7 @@ public final class ContainerStage implements Stage {
         this.files = files;
         this.stateDirectory = stateDirectory;
         this.clock = clock;
+        this.events = events;
         this.kept = new StateFile(events, "after a restart, services of containers of other nodes would not be known");
         this.worker = new Worker(
                 "containers",
@@ -75,7 +85,7 @@ public final class ContainerStage implements Stage {
         this.docker = new DockerStage(this::heard, this::knownHere, events, clock);
         this.words = new Words(read(events), List.of());
         Configuration now = files.get();
-        this.merged = new Merged(now, words, merge(now, words, now.at()));
+        this.merged = new Merged(now, words, HeardClaims.NONE, merge(now, words, HeardClaims.NONE, now.at()));
     }
 
     private KnownContainers read(EventSink events) {
@@ -99,45 +109,48 @@ public final class ContainerStage implements Stage {
         changed = follower;
     }
 
+    /** To be called before the start: tells what the nodes claim by Traefik's labels. */
+    public void competeWith(Supplier<HeardClaims> traefik) {
+        claims = traefik;
+    }
+
     /** The user's files with those services. Blocks for a moment after either changed. */
     public Configuration running() {
         Configuration now = files.get();
         Merged last = merged;
-        Words latest = words;
-        return last.words().equals(latest) && last.files().equals(now) ? last.running() : follow(now);
+        return last.isOf(now, words, claims.get()) ? last.running() : follow(now);
     }
 
     private synchronized Configuration follow(Configuration now) {
         Words latest = words;
-        if (!merged.words().equals(latest) || !merged.files().equals(now)) {
-            merged = new Merged(now, latest, merge(now, latest, clock.instant()));
+        HeardClaims traefik = claims.get();
+        Merged last = merged;
+        if (!last.isOf(now, latest, traefik)) {
+            Configuration next = merge(now, latest, traefik, clock.instant());
+            boolean same = last.files().equals(now) && last.running().registry().equals(next.registry());
+            merged = new Merged(now, latest, traefik, same ? last.running() : next);
+            worker.wake();
         }
         return merged.running();
     }
 
-    private static Configuration merge(Configuration now, Words latest, Instant at) {
+    private static Configuration merge(Configuration now, Words latest, HeardClaims traefik, Instant at) {
         if (now.settings().discovery().isEmpty()) {
             return now;
         }
         Registry own = now.registry();
-        Registry withheld = latest.withheld().isEmpty()
-                ? own
-                : new Registry(
-                        own.version(),
-                        own.nodes(),
-                        own.services(),
-                        own.allowShrink(),
-                        new DiscoveryRules(
-                                Stream.concat(own.discovery().names().stream(), latest.withheld().stream())
-                                        .toList(),
-                                own.discovery().harmless(),
-                                own.discovery().schedule(),
-                                own.discovery().hosts()),
-                        own.forwarding());
         NodeName self = own.nameOf(now.settings().node());
-        Registry all = new ContainerServices(withheld, self, latest.known().ports())
-                .with(latest.known().services());
+        Registry all = new ContainerServices(
+                        Withheld.from(own, latest.withheld()),
+                        self,
+                        latest.known().ports())
+                .with(latest.known().services(), traefik);
         return all.equals(own) ? now : new Configuration(now.settings(), all, at);
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return contests.causes(now);
     }
 
     /** Something was heard, from a peer or of a container. Never blocks; any thread. */
@@ -167,7 +180,7 @@ public final class ContainerStage implements Stage {
         return Stream.of(
                         docker.seen().stream().flatMap(seen -> seen.home().stream()),
                         new HeardContainers(heard.get()).refused().stream(),
-                        ContainerContest.of(files.get().registry(), known.services()).refused().stream(),
+                        ContainerContest.of(files.get().registry(), known.services(), claims.get()).refused().stream(),
                         known.services().values().stream()
                                 .flatMap(List::stream)
                                 .filter(service ->
@@ -191,17 +204,16 @@ public final class ContainerStage implements Stage {
         all.values().removeIf(List::isEmpty);
         Words latest = new Words(
                 new KnownContainers(all, ports(all)),
-                docker.seen().stream()
-                        .flatMap(seen -> seen.withheld().stream())
-                        .filter(HostName::isValid)
-                        .sorted()
-                        .map(host -> "!" + host)
-                        .toList());
+                withheld.with(docker.seen().map(NodeContainers::withheld).orElse(Set.of()), clock.instant()));
         if (!latest.equals(words) || kept.isBehind()) {
             words = latest;
             kept.write(() -> latest.known().write(stateDirectory));
             changed.run();
         }
+        HostContests next = HostContests.of(
+                ContainerContest.of(now.registry(), all, claims.get()).contested());
+        next.since(contests).forEach(events::emit);
+        contests = next;
         return PACE;
     }
 

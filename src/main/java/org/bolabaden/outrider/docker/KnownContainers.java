@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.files.DurableDirectory;
 import org.bolabaden.outrider.files.JsonFile;
+import org.bolabaden.outrider.ownership.HeardClaims;
 import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
@@ -38,10 +39,11 @@ public record KnownContainers(Map<NodeName, List<PublishedService>> services, Se
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The registry with their services, as the sidecar knew them last: for commands that make files by themselves. */
-    public static Registry added(NodeSettings settings, Registry files) {
+    public static Registry added(NodeSettings settings, Registry files, HeardClaims traefik) {
         try {
             KnownContainers known = settings.discovery().isEmpty() ? NONE : read(settings.stateDir());
-            return new ContainerServices(files, files.nameOf(settings.node()), known.ports()).with(known.services());
+            return new ContainerServices(files, files.nameOf(settings.node()), known.ports())
+                    .with(known.services(), traefik);
         } catch (IOException unreadable) {
             // The sidecar says so; here nothing is known of them.
             return files;

@@ -11,7 +11,7 @@ import java.util.Set;
  *
  * @param offers what the other nodes reach at published ports
  * @param home what they could not, and why
- * @param withheld host names that are this node's own
+ * @param withheld host names, and routers with their provider, that are this node's own
  */
 public record NodeContainers(List<PublishedService> offers, List<NotReached> home, Set<String> withheld) {
     /** For how long a service that nobody has is known. */

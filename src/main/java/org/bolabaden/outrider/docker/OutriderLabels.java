@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.docker.Container.Port;
 import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.traefik.model.LabelAdapter;
+import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
@@ -77,12 +78,25 @@ final class OutriderLabels {
     }
 
     private void withhold(Container container) {
-        LabelAdapter.read(container.labels())
-                .http()
-                .routers()
-                .values()
+        Map<String, Router> routers =
+                LabelAdapter.read(container.labels()).http().routers();
+        routers.values()
                 .forEach(router ->
                         withheld.addAll(Rule.readOrGuess(router.ruleText()).hosts()));
+        // Only Traefik knows the hosts of a router that gets its default rule.
+        routers.values().stream()
+                .filter(router -> router.ruleText().isEmpty())
+                .forEach(router -> withheld.add(router.shortName()));
+        if (routers.isEmpty()) {
+            withheld.add(defaultRouter(container));
+        }
+    }
+
+    /** The name that Traefik gives the router of a container without labels for one. */
+    private static String defaultRouter(Container container) {
+        String name = container.name()
+                + container.label(PROJECT).map(project -> "_" + project).orElse("");
+        return name.replaceAll("[^\\p{L}\\p{N}]+", " ").strip().replace(' ', '-') + "@" + LabelAdapter.PROVIDER;
     }
 
     private void tcp(Container container, String value) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.overview.Cause;
+import org.bolabaden.outrider.overview.Condition;
 
 /** The causes that last now, and since when. Pure; not for several threads. */
 final class OpenIncidents {
@@ -41,10 +42,13 @@ final class OpenIncidents {
         earlier.forEach(incident -> open.put(incident.key(), new Entry(incident, Instant.MIN, seen, true)));
     }
 
-    /** These are the causes now; returns the incidents that are over. */
+    /** These are the causes now; returns the incidents that are over. A note on something that is well is no incident. */
     List<Incident> see(List<Cause> causes, Instant now) {
         Map<String, Entry> gone = new LinkedHashMap<>(open);
         for (Cause cause : causes) {
+            if (cause.condition() == Condition.WELL) {
+                continue;
+            }
             Entry before = gone.remove(cause.key());
             open.put(
                     cause.key(),

@@ -138,6 +138,8 @@ public final class EventNames {
             "route_contested",
             "route_found",
             "route_lost",
+            "route_moved",
+            "route_pooled",
             "route_settled",
             "router_held",
             "router_released",

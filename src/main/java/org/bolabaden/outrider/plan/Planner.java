@@ -139,7 +139,7 @@ public final class Planner {
             pool.panic().ifPresent(why -> panic.add(name));
             List<ServerPlan> servers = service.readsOf()
                     .map(primary -> new ReadPool(primary, circumstances).complete(weights.servers()))
-                    .orElse(weights.servers());
+                    .orElseGet(() -> OneAtATime.of(service, weights.servers()));
             services.put(name, new ServicePlan(service, servers, pool.panic(), muted(service, mutes), false));
         });
         ActiveMaintenance.nextEdge(circumstances.registry(), circumstances.now())

@@ -18,6 +18,7 @@ import java.util.List;
  * @param here the entry points at which this node takes its requests
  * @param since when the first node had it
  * @param apart nodes that have another application under the same rule, and get none of its requests
+ * @param copies what the labels say of its copies; with one at a time the service's backends are in the order of their turns
  */
 public record DiscoveredRoute(
         String router,
@@ -30,7 +31,8 @@ public record DiscoveredRoute(
         List<RouteLeg> legs,
         EntryPoints here,
         Instant since,
-        List<NodeName> apart) {
+        List<NodeName> apart,
+        Copies copies) {
 
     public DiscoveredRoute {
         HostName.requireValid(host);

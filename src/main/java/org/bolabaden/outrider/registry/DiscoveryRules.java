@@ -3,6 +3,7 @@ package org.bolabaden.outrider.registry;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What services.yaml says of the services that containers' labels bring.
@@ -12,9 +13,14 @@ import java.util.Map;
  * @param harmless middlewares that the user has declared to let in the same visitors whatever address they see
  * @param schedule when they are checked
  * @param hosts how some of them are served, by name in small letters
+ * @param ownRouters this node's routers whose containers Outrider's own labels keep at home; no part of the files
  */
 public record DiscoveryRules(
-        List<String> names, List<String> harmless, Check.Schedule schedule, Map<String, ServedHost> hosts) {
+        List<String> names,
+        List<String> harmless,
+        Check.Schedule schedule,
+        Map<String, ServedHost> hosts,
+        Set<String> ownRouters) {
     /** All names, checked as a node does that nobody told anything. */
     public static final DiscoveryRules ALL =
             new DiscoveryRules(List.of(), NodeSettings.HealthChecks.DEFAULT.schedule());
@@ -23,6 +29,13 @@ public record DiscoveryRules(
         names = List.copyOf(names);
         harmless = List.copyOf(harmless);
         hosts = Map.copyOf(hosts);
+        ownRouters = Set.copyOf(ownRouters);
+    }
+
+    /** As the files have them. */
+    public DiscoveryRules(
+            List<String> names, List<String> harmless, Check.Schedule schedule, Map<String, ServedHost> hosts) {
+        this(names, harmless, schedule, hosts, Set.of());
     }
 
     /** Without anything about a single one. */

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param balance how new requests are spread over its nodes
  * @param check what is asked of the application through each node's Traefik; empty: anything, as long as it answers
  * @param maintenance when trouble with it is expected
- * @param nodes whose containers it is, whatever their labels call them; empty: the first one's, and those that say the same
+ * @param nodes the only ones whose containers serve it, whatever their labels call them; empty: any
  */
 public record ServedHost(
         Balance balance, Optional<Check.Http> check, List<MaintenanceWindow> maintenance, List<NodeName> nodes) {

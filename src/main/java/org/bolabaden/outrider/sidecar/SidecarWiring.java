@@ -49,6 +49,7 @@ import org.bolabaden.outrider.outliers.OutlierStage;
 import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.overview.CauseSource;
 import org.bolabaden.outrider.peers.CheckSharingStage;
+import org.bolabaden.outrider.peers.PeerContact;
 import org.bolabaden.outrider.peers.PeerStage;
 import org.bolabaden.outrider.peers.SealedFetch;
 import org.bolabaden.outrider.plan.HealthEventReporter;
@@ -286,6 +287,8 @@ class SidecarWiring {
                 service -> primaries.offeredAt(service, services.get()));
         containers.connect(() -> peers.fleet().containers(), this::onDiscovered);
         discovery.connect(() -> peers.fleet().offers(), this::onDiscovered, engine::probeSoon);
+        discovery.watchNodes(() -> PeerContact.of(peers.fleet()));
+        containers.competeWith(discovery::claims);
         discovery.watchDrained(stages::drained);
         peers.watchDrains(drains::inForce);
 

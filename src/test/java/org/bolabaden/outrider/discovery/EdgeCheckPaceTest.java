@@ -25,10 +25,8 @@ class EdgeCheckPaceTest {
 
     @Test
     void manyNamesOnOneNodeEachTakeNoChecksFromTwins() {
-        List<SharedRoute> routes = SharedRoutes.of(
+        List<SharedRoute> routes = Offers.shared(
                 Map.of(HERE, offers("10.8.0.1", 0, 11), new NodeName("node2"), offers("10.8.0.2", 10, 111)),
-                host -> true,
-                host -> List.of(),
                 Instant.EPOCH);
 
         assertThat(EdgeCheckPace.of(routes, DiscoveryRules.ALL, HERE).least())

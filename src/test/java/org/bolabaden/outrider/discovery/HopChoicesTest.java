@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.discovery.ways.HopProof;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
 import org.bolabaden.outrider.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.Forwarding;
@@ -69,7 +70,7 @@ class HopChoicesTest {
         return SharedServices.of(
                 files.settings(),
                 files.registry(files.settings()),
-                new SharedServices.Known(offers, Map.of(), known, ""),
+                new SharedServices.Known(offers, Map.of(), known, "", NodeStates.ALL_ALIVE),
                 Offers.NOW);
     }
 

@@ -9,9 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
 import org.bolabaden.outrider.discovery.ways.Links;
+import org.bolabaden.outrider.ownership.NameOwners;
+import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
 import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.Registry;
 
 /** Routes as nodes offer them, with good defaults. The fleet has node1 at 10.8.0.1 and node2 at 10.8.0.2. */
 final class Offers {
@@ -118,6 +121,12 @@ final class Offers {
                 List.of(),
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /** What all nodes serve while all are alive and services.yaml says nothing. */
+    static List<SharedRoute> shared(Map<NodeName, NodeOffers> words, Instant now) {
+        return SharedRoutes.of(words, new NameOwners(Registry.EMPTY, NodeStates.ALL_ALIVE), now)
+                .routes();
     }
 
     /** As node1 sees it. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
+import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
@@ -76,7 +77,7 @@ class RequestRoutersTest {
         NodeSettings settings = files.settings();
         return DiscoveredState.of(
                 new Configuration(settings, files.registry(settings), NOW),
-                new SharedServices.Known(OFFERS, Map.of(), KnownHops.NOTHING, ""),
+                new SharedServices.Known(OFFERS, Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),
                 Optional.empty(),
                 NOW);
     }

@@ -27,7 +27,7 @@ class RouterPrioritiesTest {
     private static final NodeName OTHER = new NodeName("node2");
 
     static List<SharedRoute> shared(Map<NodeName, NodeOffers> words) {
-        return SharedRoutes.of(words, host -> true, host -> List.of(), NOW);
+        return Offers.shared(words, NOW);
     }
 
     private static RouterPriorities here(NodeOffers own) {

@@ -28,7 +28,7 @@ class SharedRoutesTest {
     private static final NodeName TWO = new NodeName("node2");
 
     private static List<SharedRoute> merged(Map<NodeName, NodeOffers> words) {
-        return SharedRoutes.of(words, host -> true, host -> List.of(), NOW);
+        return Offers.shared(words, NOW);
     }
 
     @Test
@@ -72,8 +72,7 @@ class SharedRoutesTest {
                 .singleElement()
                 .matches(route -> !route.isGone());
 
-        assertThat(SharedRoutes.of(
-                        Map.of(ONE, word), host -> true, host -> List.of(), NOW.plus(Duration.ofMinutes(10))))
+        assertThat(Offers.shared(Map.of(ONE, word), NOW.plus(Duration.ofMinutes(10))))
                 .isEmpty();
     }
 

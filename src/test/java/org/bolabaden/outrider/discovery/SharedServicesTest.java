@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
+import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.Balance;
 import org.bolabaden.outrider.registry.Check;
@@ -48,7 +49,7 @@ class SharedServicesTest {
         return SharedServices.of(
                         settings,
                         files.registry(settings),
-                        new SharedServices.Known(words, containers, KnownHops.NOTHING, ""),
+                        new SharedServices.Known(words, containers, KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),
                         NOW)
                 .registry()
                 .services()

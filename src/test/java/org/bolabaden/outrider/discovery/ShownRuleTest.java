@@ -25,8 +25,7 @@ class ShownRuleTest {
     @Test
     void theEventOfANewRouteHasNoKey() {
         OfferedRoute hook = Offers.route("a.org", "Host(`a.org`) && Header(`X-Key`, `otter`)", "hook", 80, Offers.NOW);
-        List<SharedRoute> shared = SharedRoutes.of(
-                Map.of(Offers.OTHER, Offers.at("10.8.0.2", hook)), host -> true, host -> List.of(), Offers.NOW);
+        List<SharedRoute> shared = Offers.shared(Map.of(Offers.OTHER, Offers.at("10.8.0.2", hook)), Offers.NOW);
 
         assertThat(RouteEvents.between(List.of(), shared))
                 .singleElement()

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
+import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.Forwarding;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.ServiceName;
@@ -36,7 +37,11 @@ class UnknownOfferTest {
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
         NodeSettings settings = files.settings();
         SharedServices.Known known = new SharedServices.Known(
-                Map.of(Offers.OTHER, OffersJson.read(told).orElseThrow()), Map.of(), KnownHops.NOTHING, "");
+                Map.of(Offers.OTHER, OffersJson.read(told).orElseThrow()),
+                Map.of(),
+                KnownHops.NOTHING,
+                "",
+                NodeStates.ALL_ALIVE);
         return SharedServices.of(settings, files.registry(settings), known, Offers.NOW);
     }
 

@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.ownership.HeardClaims;
+import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Registry;
 import org.junit.jupiter.api.Test;
@@ -21,6 +23,7 @@ class ContainerContestTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<NodeName, List<PublishedService>> offers = new TreeMap<>();
+    private HeardClaims traefik = HeardClaims.NONE;
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
     private static String db(String project, String label, int published) {
@@ -46,7 +49,7 @@ class ContainerContestTest {
 
     private List<String> services() {
         return new ContainerServices(Registry.EMPTY, new NodeName("node3"), Set.of())
-                .with(offers).services().values().stream()
+                .with(offers, traefik).services().values().stream()
                         .map(service -> service.port().orElseThrow() + " " + service.backends())
                         .toList();
     }
@@ -62,12 +65,25 @@ class ContainerContestTest {
     }
 
     @Test
+    void aDeadNodesPortGoesToTheProjectThatIsStartedAfterItsDeathAndToNoEarlierOne() throws IOException {
+        runs("node2", db("shop", "5432", 15432));
+        runs("node1", db("blog", "5432", 15432));
+        traefik =
+                new HeardClaims(List.of(), new NodeStates(Map.of(new NodeName("node2"), now.plusSeconds(1)), Map.of()));
+        assertThat(services()).containsExactly("5432 [db/node2:15432]");
+
+        runs("node1", db("blog", "5432", 15432), db("shop-rescue", "5432", 15433));
+
+        assertThat(services()).containsExactly("5432 [db/node1:15433]");
+    }
+
+    @Test
     void anotherProjectAtTheSamePortGetsNoClientAndIsToldWhy() throws IOException {
         runs("node2", db("shop", "5432", 15432));
         runs("node1", db("blog", "5432", 15432));
 
         assertThat(services()).containsExactly("5432 [db/node2:15432]");
-        assertThat(ContainerContest.of(Registry.EMPTY, offers).refused())
+        assertThat(ContainerContest.of(Registry.EMPTY, offers, HeardClaims.NONE).refused())
                 .singleElement()
                 .asString()
                 .contains("db of the project blog on node1", "db of the project shop on node2 has that port");

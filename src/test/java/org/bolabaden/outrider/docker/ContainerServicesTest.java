@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.docker.Container.Port;
+import org.bolabaden.outrider.ownership.HeardClaims;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
@@ -42,7 +44,7 @@ class ContainerServicesTest {
                 tcp: {mail: {port: 25, backends: ["node1:2525"]}}
                 """);
         ConfigurationDirectory files = new ConfigurationDirectory(directory, Map.of());
-        return new ContainerServices(files.registry(files.settings()), ONE, Set.of(6379)).with(words);
+        return new ContainerServices(files.registry(files.settings()), ONE, Set.of(6379)).with(words, HeardClaims.NONE);
     }
 
     @Test
@@ -129,6 +131,21 @@ class ContainerServicesTest {
 
         assertThat(own.offers()).isEmpty();
         assertThat(own.withheld()).containsExactly("dozzle.example.org");
+    }
+
+    @Test
+    void aContainerWithTraefiksDefaultRuleIsWithheldByTheNameOfItsRouter() {
+        assertThat(withheld(Map.of("com.docker.compose.project", "my_stack"))).containsExactly("logs-my-stack@docker");
+        assertThat(withheld(Map.of("traefik.http.routers.viewer.middlewares", "login@file")))
+                .containsExactly("viewer@docker");
+    }
+
+    private static Set<String> withheld(Map<String, String> others) {
+        Map<String, String> labels = new HashMap<>(others);
+        labels.put("outrider.enable", "false");
+        return OutriderLabels.read(
+                        List.of(new Container("logs", "logs", "logs", labels, List.of(), false, Optional.empty())))
+                .withheld();
     }
 
     @Test

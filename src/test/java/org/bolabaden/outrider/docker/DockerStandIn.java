@@ -66,7 +66,7 @@ public final class DockerStandIn implements AutoCloseable {
     }
 
     /** Ends all connections, as a restart does. */
-    void restart() throws IOException {
+    public void restart() throws IOException {
         for (SocketChannel follower : followers) {
             followers.remove(follower);
             follower.close();

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fuzz.Checks;
+import org.bolabaden.outrider.ownership.HeardClaims;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
@@ -187,7 +188,7 @@ class OddLabelsTest {
                         false,
                         Optional.empty())))
                 .offers();
-        Registry before = services.with(Map.of(NODE, good));
+        Registry before = services.with(Map.of(NODE, good), HeardClaims.NONE);
         int added = 0;
         for (int seed = 1; seed <= ROUNDS; seed++) {
             Random random = new Random(seed * 0x9E3779B97F4A7C15L);
@@ -200,7 +201,8 @@ class OddLabelsTest {
                             .offers(),
                     told);
 
-            Registry after = services.with(Map.of(NODE, good, new NodeName("node2"), PublishedServicesJson.read(told)));
+            Registry after = services.with(
+                    Map.of(NODE, good, new NodeName("node2"), PublishedServicesJson.read(told)), HeardClaims.NONE);
 
             assertThat(after.services()).as("%s", list).containsAllEntriesOf(before.services());
             assertThat(after.backends()).as("%s", list).extracting(Backend::id).doesNotHaveDuplicates();

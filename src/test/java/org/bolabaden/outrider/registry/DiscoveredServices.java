@@ -26,6 +26,7 @@ public final class DiscoveredServices {
     private boolean ownerOnly;
     private RouteLeg.Way way = RouteLeg.Way.HEADERS;
     private List<String> allowed = List.of();
+    private Copies copies = Copies.UNSAID;
     private Balance balance = Balance.ROUNDROBIN;
 
     private record Node(String name, boolean local, String edge) {}
@@ -105,6 +106,11 @@ public final class DiscoveredServices {
         return this;
     }
 
+    public DiscoveredServices oneAtATime() {
+        copies = Copies.ONE_AT_A_TIME;
+        return this;
+    }
+
     public DiscoveredServices by(RouteLeg.Way other) {
         way = other;
         return this;
@@ -156,7 +162,18 @@ public final class DiscoveredServices {
                 .map(scheme -> leg(scheme, backends))
                 .toList();
         DiscoveredRoute route = new DiscoveredRoute(
-                "app", rule, host, path, false, http2, sticky, legs, EntryPoints.UNKNOWN, Instant.EPOCH, List.of());
+                "app",
+                rule,
+                host,
+                path,
+                false,
+                http2,
+                sticky,
+                legs,
+                EntryPoints.UNKNOWN,
+                Instant.EPOCH,
+                List.of(),
+                copies);
         return new Service(
                 name,
                 Section.HTTP,

@@ -47,7 +47,7 @@ final class ServiceSchema {
     static final Key<List<Located<String>>> NODES = Key.optional(
             "nodes",
             new ListSchema<>(Scalars.HOST.located(), 1, "a list of nodes"),
-            "Without backends: whose containers it is, where labels disagree.");
+            "Without backends: the only nodes whose containers serve it.");
     static final Key<Balance> BALANCE = Key.optional(
                     "balance", Scalars.word("a balance", Balance.class), "How new requests or sessions are spread.")
             .byDefault(Balance.ROUNDROBIN, Balance.ROUNDROBIN.key());

@@ -1,0 +1,81 @@
+package org.bolabaden.outrider.discovery;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.Copies;
+import org.bolabaden.outrider.registry.DiscoveryRules;
+import org.bolabaden.outrider.traefik.model.ChainResolver;
+import org.bolabaden.outrider.traefik.model.Middleware;
+import org.bolabaden.outrider.traefik.model.Router;
+import org.bolabaden.outrider.traefik.model.Rule;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
+
+/**
+ * What this node's labels say of the copies of each host. The word of one router holds for all routers of its hosts. Pure.
+ *
+ * @param said the strictest word for each host that has one
+ * @param kept why a host stays at home
+ */
+record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
+    static CopiesLabels of(TraefikConfig config, DiscoveryRules rules) {
+        CopiesLabels labels = new CopiesLabels(new HashMap<>(), new HashMap<>());
+        boolean anySays = config.http().middlewares().values().stream()
+                .anyMatch(middleware -> word(middleware).findAny().isPresent());
+        ChainResolver chains = new ChainResolver(config);
+        for (Router router : config.http().routers().values()) {
+            if (rules.ownRouters().contains(router.shortName())) {
+                labels.keep(
+                        router,
+                        "its container has outrider.enable=false, or a label that Outrider does not understand");
+            } else if (anySays && router.enabled() && router.parentRefs().isEmpty()) {
+                // As with any header, the last middleware wins: a router overrules its entry point.
+                chains.passages(router, "")
+                        .forEach(passage -> passage.middlewares().stream()
+                                .flatMap(CopiesLabels::word)
+                                .reduce((earlier, later) -> later)
+                                .ifPresent(word -> labels.take(router, word)));
+            }
+        }
+        return labels;
+    }
+
+    Copies ofHost(String host) {
+        return said.getOrDefault(host, Copies.UNSAID);
+    }
+
+    /** Why no other node may serve the host by this node's containers; empty: they may. */
+    Optional<String> whyAtHome(String host) {
+        return Optional.ofNullable(kept.get(host));
+    }
+
+    private void take(Router router, String word) {
+        Optional<Copies> copies = Copies.of(word);
+        String label = "the router " + router.shortName() + " sets " + Copies.HEADER;
+        if (copies.isEmpty()) {
+            keep(router, label + " to an unknown word, expected pool, one-at-a-time or this-node-only");
+        } else if (copies.get() == Copies.THIS_NODE_ONLY) {
+            keep(router, label + ": " + Copies.THIS_NODE_ONLY.word());
+        } else {
+            hosts(router).forEach(host -> said.merge(host, copies.get(), Copies::stricter));
+        }
+    }
+
+    private void keep(Router router, String why) {
+        hosts(router).forEach(host -> kept.putIfAbsent(host, why));
+    }
+
+    private static Set<String> hosts(Router router) {
+        return router.rule().map(Rule::hosts).orElse(Set.of());
+    }
+
+    private static Stream<String> word(Middleware middleware) {
+        return Stream.of(middleware
+                        .definition()
+                        .at("headers", "customRequestHeaders", Copies.HEADER)
+                        .text())
+                .filter(word -> !word.isEmpty());
+    }
+}

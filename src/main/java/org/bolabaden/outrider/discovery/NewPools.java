@@ -1,0 +1,87 @@
+package org.bolabaden.outrider.discovery;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.overview.Cause;
+import org.bolabaden.outrider.overview.Condition;
+import org.bolabaden.outrider.registry.Copies;
+import org.bolabaden.outrider.registry.NodeName;
+
+/**
+ * The hosts that have become a pool though neither a label nor services.yaml asks for one. A second copy of an application with data is
+ * often a mistake, so the operator is told once. Immutable and pure.
+ *
+ * @param told when each was told; a host stays here for as long as it is served, so that the restart of a twin is no news
+ */
+record NewPools(Map<String, Instant> told) {
+    private static final Duration SHOWN = Duration.ofDays(1);
+    private static final String REMEDY = "If the copies have data of their own, let their router's middleware set "
+            + Copies.HEADER
+            + " to one-at-a-time or this-node-only; if not, to pool (docs/discovery.md, \"The same container"
+            + " on several nodes\"). Outrider cannot see outrider.enable=false on a node without discovery.docker.";
+
+    NewPools after(List<SharedRoute> routes, Instant now) {
+        Set<String> served = routes.stream().map(route -> route.route().host()).collect(Collectors.toSet());
+        Map<String, Instant> next = new HashMap<>(told);
+        next.keySet().retainAll(served);
+        pools(routes).forEach(pool -> next.putIfAbsent(pool.route().host(), now));
+        return new NewPools(next);
+    }
+
+    /** One event for each pool that is not told yet. */
+    Stream<Event> events(List<SharedRoute> routes) {
+        return pools(routes)
+                .filter(pool -> !told.containsKey(pool.route().host()))
+                .map(pool -> Event.warn("route_pooled").service(pool.name()).reason(what(pool) + ". " + REMEDY));
+    }
+
+    /** For a day, {@code status} names the new pools. They are no fault. */
+    Optional<Cause> note(List<SharedRoute> routes, Instant now) {
+        List<SharedRoute> pools = pools(routes)
+                .filter(pool ->
+                        told.getOrDefault(pool.route().host(), now).plus(SHOWN).isAfter(now))
+                .toList();
+        return pools.stream()
+                .findFirst()
+                .map(first -> new Cause(
+                        "pool",
+                        "",
+                        Condition.WELL,
+                        pools.size() == 1
+                                ? first.route().host() + " has become a pool"
+                                : pools.size() + " names have become pools",
+                        "",
+                        pools.stream().map(NewPools::what).collect(Collectors.joining("; ")),
+                        REMEDY,
+                        now,
+                        new Cause.About(Optional.empty(), Optional.empty(), Optional.empty()),
+                        List.of()));
+    }
+
+    /** One route of each such host. */
+    private static Stream<SharedRoute> pools(List<SharedRoute> routes) {
+        return routes.stream()
+                .filter(route -> route.owners().size() > 1 && !route.isGone())
+                .filter(route ->
+                        route.copies() == Copies.UNSAID && route.listed().isEmpty())
+                .collect(Collectors.toMap(
+                        route -> route.route().host(), Function.identity(), (first, _) -> first, TreeMap::new))
+                .values()
+                .stream();
+    }
+
+    private static String what(SharedRoute pool) {
+        return "the copies on " + pool.nodes().stream().map(NodeName::value).collect(Collectors.joining(", "))
+                + " share the visitors of " + pool.route().host();
+    }
+}

@@ -1,0 +1,51 @@
+package org.bolabaden.outrider.discovery;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.ownership.Claim;
+import org.bolabaden.outrider.ownership.Refusal;
+import org.bolabaden.outrider.registry.Forwarding;
+import org.bolabaden.outrider.registry.NodeName;
+
+/** What follows for this node from the claims that do not serve. Pure. */
+record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusal> refused) {
+    /** The guarded paths of nodes that a host's {@code nodes} leave out. Their requests would fall to the owner's open router. */
+    Stream<Unserved> unserved() {
+        return refused.stream()
+                .filter(refusal -> refusal.kind() == Refusal.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))
+                .flatMap(refusal -> closed(refusal.claim())
+                        .map(requests -> new Unserved(requests, refusal.claim().node(), refusal.reason())));
+    }
+
+    private boolean wouldBeOpened(Claim claim) {
+        return claim.isGuarded()
+                && !claim.requests().all()
+                && !claim.node().equals(self)
+                && routes.stream()
+                        .map(SharedRoute::route)
+                        .noneMatch(route -> route.host().equals(claim.host())
+                                && route.rule().equals(claim.requests().rule()));
+    }
+
+    private static Stream<Forwarding.Closed> closed(Claim claim) {
+        return claim.requests().priorities().entrySet().stream()
+                .map(leg -> new Forwarding.Closed(claim.host(), claim.requests().rule(), leg.getKey(), leg.getValue()));
+    }
+
+    /** This node's routes that the others do not serve because the name is not theirs. */
+    Stream<AtHome> atHome(List<OfferedRoute> own) {
+        return refused.stream()
+                .filter(refusal -> refusal.claim().node().equals(self) && refusal.kind() != Refusal.Kind.WRITTEN)
+                .flatMap(refusal -> own.stream()
+                        .filter(route -> route.gone().isEmpty()
+                                && route.host().equals(refusal.claim().host())
+                                && route.rule()
+                                        .equals(refusal.claim().requests().rule()))
+                        .map(route -> new AtHome(
+                                route.router(),
+                                ShownRule.of(route.rule()),
+                                refusal.reason(),
+                                List.of(route.host()),
+                                List.of())));
+    }
+}

@@ -1,0 +1,61 @@
+package org.bolabaden.outrider.discovery;
+
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.bolabaden.outrider.ownership.Claim;
+import org.bolabaden.outrider.ownership.HeardClaims;
+import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.traefik.model.Reach;
+import org.bolabaden.outrider.traefik.model.Rule;
+
+/** Makes a claim of each route that a node offers. Pure. */
+final class RouteClaims {
+    private RouteClaims() {}
+
+    /** Without the routes that are forgotten by now, and without the hosts that a node's TLS options keep at home. */
+    static Map<Claim, OfferedRoute> of(Map<NodeName, NodeOffers> words, Instant now) {
+        Set<String> closed = new HashSet<>();
+        words.values().forEach(word -> closed.addAll(word.closed()));
+        Map<Claim, OfferedRoute> claims = new LinkedHashMap<>();
+        words.forEach((node, word) -> word.routes().stream()
+                .filter(route -> !closed.contains(route.host()))
+                .filter(route -> route.gone()
+                        .filter(gone -> OfferHistory.isOver(gone, now))
+                        .isEmpty())
+                .forEach(route -> claims.putIfAbsent(claim(node, route), route)));
+        return claims;
+    }
+
+    /** Those of the nodes whose edge is accepted. */
+    static HeardClaims heard(NodeSettings settings, Registry files, SharedServices.Known known, Instant now) {
+        Map<NodeName, NodeOffers> accepted =
+                HopChoices.of(settings, files, known.offers(), known.hops()).offers();
+        return new HeardClaims(List.copyOf(of(accepted, now).keySet()), known.nodes());
+    }
+
+    private static Claim claim(NodeName node, OfferedRoute route) {
+        Map<EdgeScheme, Integer> priorities = new EnumMap<>(EdgeScheme.class);
+        route.legs().forEach((scheme, leg) -> priorities.put(scheme, leg.priority()));
+        boolean all = route.whole() || Rule.asWritten(route.rule()).reach(route.host()) == Reach.ALL;
+        boolean judges =
+                route.legs().values().stream().anyMatch(leg -> leg.needs().level() != HopNeeds.Level.NOTHING);
+        return new Claim(
+                route.host(),
+                node,
+                Claim.Source.TRAEFIK,
+                new Claim.Requests(route.rule(), all, priorities),
+                "router " + route.router() + ", service " + route.service() + ", port " + route.port(),
+                new Claim.Guard(route.allowed(), route.login() || judges),
+                route.copies(),
+                route.since(),
+                route.gone());
+    }
+}

@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.docker;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.overview.Cause;
+import org.bolabaden.outrider.ownership.Refusal;
+
+/**
+ * The hosts that both Traefik's labels and {@code outrider.http} claim. Pure.
+ *
+ * @param reasons why one of them has lost, by host
+ */
+record HostContests(Map<String, String> reasons) {
+    static HostContests of(List<Refusal> lost) {
+        return new HostContests(lost.stream()
+                .collect(Collectors.toMap(refusal -> refusal.claim().host(), Refusal::reason, (first, _) -> first)));
+    }
+
+    Stream<Event> since(HostContests before) {
+        return Stream.concat(
+                reasons.keySet().stream()
+                        .filter(host -> !before.reasons.containsKey(host))
+                        .map(host ->
+                                Event.warn("route_contested").service(host).reason(reasons.getOrDefault(host, ""))),
+                before.reasons.keySet().stream()
+                        .filter(host -> !reasons.containsKey(host))
+                        .map(host -> Event.info("route_settled").service(host).reason("one kind of label has it now")));
+    }
+
+    List<Cause> causes(Instant now) {
+        return reasons.entrySet().stream()
+                .map(host -> Cause.ofConfiguration(
+                        "owner",
+                        host.getKey(),
+                        "both Traefik's labels and outrider.http claim " + host.getKey(),
+                        host.getValue(),
+                        "Remove one of the labels.",
+                        now))
+                .toList();
+    }
+}

@@ -1,0 +1,53 @@
+package org.bolabaden.outrider.docker;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.DiscoveryRules;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.Registry;
+
+/**
+ * The hosts and routers that Outrider's own labels keep at home. Traefik drops the router of a stopped container later than Docker tells
+ * of the stop, so each is kept a little longer: in that moment it would be offered to the other nodes. Not for several threads.
+ */
+final class Withheld {
+    private static final Duration AFTER_THE_STOP = Duration.ofSeconds(10);
+
+    private final Map<String, Instant> stopped = new HashMap<>();
+    private Set<String> running = Set.of();
+
+    /** All of them in order, when the running containers withhold those. */
+    List<String> with(Set<String> now, Instant at) {
+        running.forEach(name -> stopped.put(name, at));
+        running = now;
+        stopped.values().removeIf(since -> since.plus(AFTER_THE_STOP).isBefore(at));
+        return Stream.concat(now.stream(), stopped.keySet().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The registry that leaves those to this node. */
+    static Registry from(Registry files, List<String> names) {
+        DiscoveryRules rules = files.discovery();
+        Stream<String> hosts = names.stream().filter(HostName::isValid).map(host -> "!" + host);
+        return new Registry(
+                files.version(),
+                files.nodes(),
+                files.services(),
+                files.allowShrink(),
+                new DiscoveryRules(
+                        Stream.concat(rules.names().stream(), hosts).toList(),
+                        rules.harmless(),
+                        rules.schedule(),
+                        rules.hosts(),
+                        names.stream().filter(name -> name.indexOf('@') >= 0).collect(Collectors.toSet())),
+                files.forwarding());
+    }
+}

@@ -1,0 +1,115 @@
+package org.bolabaden.outrider.ownership;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.registry.Copies;
+import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.NodeName;
+
+/**
+ * A node's word that one of its containers serves a host.
+ *
+ * @param application what its labels call it, for people; twins have the same
+ * @param since when its node first had it
+ * @param gone when its node had it no longer; empty: it runs
+ */
+public record Claim(
+        String host,
+        NodeName node,
+        Source source,
+        Requests requests,
+        String application,
+        Guard guard,
+        Copies copies,
+        Instant since,
+        Optional<Instant> gone) {
+    public static final Comparator<Claim> OLDEST_FIRST = Comparator.comparing(Claim::since)
+            .thenComparing(Claim::node)
+            .thenComparing(Claim::application)
+            .thenComparing(claim -> claim.requests().rule());
+
+    /** The kind of label. */
+    public enum Source {
+        TRAEFIK,
+        OUTRIDER
+    }
+
+    /**
+     * The requests that it takes.
+     *
+     * @param all whether the rule takes every request for the host
+     * @param priorities of its router, for each scheme that it serves
+     */
+    public record Requests(String rule, boolean all, Map<EdgeScheme, Integer> priorities) {}
+
+    /**
+     * What keeps visitors out.
+     *
+     * @param allowed the address ranges that it lets in; empty: all
+     * @param other whether it has a login, or anything else that may refuse a visitor
+     */
+    public record Guard(List<String> allowed, boolean other) {
+        public static final Guard NONE = new Guard(List.of(), false);
+    }
+
+    /** The claim of a container with the label {@code outrider.http}. */
+    public static Claim published(String host, NodeName node, Instant since, Optional<Instant> gone) {
+        Requests all = new Requests("", true, Map.of());
+        return new Claim(
+                host, node, Source.OUTRIDER, all, "the label outrider.http", Guard.NONE, Copies.UNSAID, since, gone);
+    }
+
+    public boolean isGuarded() {
+        return !guard.equals(Guard.NONE);
+    }
+
+    public boolean runs() {
+        return gone.isEmpty();
+    }
+
+    /** Whether both are copies of one application. Copies that both ask for one at a time may have different names. */
+    boolean isTwinOf(Claim other) {
+        boolean inTurn = copies == Copies.ONE_AT_A_TIME && other.copies == copies && guard.equals(other.guard);
+        return hasRuleOf(other) && letsInLike(other) && (application.equals(other.application) || inTurn);
+    }
+
+    public boolean hasRuleOf(Claim other) {
+        return source == other.source && requests.rule().equals(other.requests.rule());
+    }
+
+    boolean letsInLike(Claim other) {
+        return guard.allowed().equals(other.guard.allowed());
+    }
+
+    /** Whether both want the same requests. Labels of different kinds never share a host. */
+    boolean competesWith(Claim other) {
+        return source != other.source || hasRuleOf(other) || (requests.all() && other.requests.all());
+    }
+
+    /** Whether Traefik could not choose between both by their priorities, for a scheme that both serve. */
+    boolean ranksLike(Claim other) {
+        return requests.priorities().entrySet().stream()
+                .anyMatch(
+                        own -> own.getValue().equals(other.requests.priorities().get(own.getKey())));
+    }
+
+    /** Whether the other one gets requests that this one wants, as long as both are there. */
+    boolean yieldsTo(Claim other) {
+        boolean younger = OLDEST_FIRST.compare(this, other) > 0;
+        boolean lower = requests.priorities().entrySet().stream()
+                .anyMatch(own ->
+                        own.getValue() < other.requests.priorities().getOrDefault(own.getKey(), Integer.MIN_VALUE));
+        return competesWith(other)
+                && !isTwinOf(other)
+                && (lower || (younger && (source != other.source || ranksLike(other))));
+    }
+
+    /** For people: {@code node1 (router shop@docker, service shop, port 80)}. */
+    public String description() {
+        return node + " (" + application
+                + (guard.allowed().isEmpty() ? "" : ", for " + String.join(", ", guard.allowed())) + ")";
+    }
+}

@@ -1,0 +1,56 @@
+package org.bolabaden.outrider.ownership;
+
+import java.util.Optional;
+
+/**
+ * A claim that gets no visitors of other nodes.
+ *
+ * @param holder the claim that gets them instead; empty: services.yaml or the host's name decides
+ * @param reason the cause and the remedy, for people
+ */
+public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String reason) {
+    /** The rule that refuses it. */
+    public enum Kind {
+        /** services.yaml gives the host backends, or leaves it to each node. */
+        WRITTEN,
+        /** The host's {@code nodes} lack the claim's node. */
+        NOT_LISTED,
+        /** The host has another node's name in it. */
+        NODE_NAME,
+        /** The claim's node is dead, and a living node has the host. */
+        REPLACED,
+        /** Another application had the host first. */
+        CONTESTED
+    }
+
+    static Refusal of(Claim claim, Kind kind, String reason) {
+        return new Refusal(claim, kind, Optional.empty(), reason);
+    }
+
+    static Refusal replaced(Claim dead, Claim heir) {
+        return new Refusal(
+                dead,
+                Kind.REPLACED,
+                Optional.of(heir),
+                dead.node() + " is dead, so " + heir.description() + " serves " + dead.host());
+    }
+
+    static Refusal contested(Claim claim, Claim holder, NodeStates nodes) {
+        String remedy = nodes.isDead(holder.node())
+                ? ". " + holder.node()
+                        + " is dead, but a name with a guard does not pass to a container that was there before."
+                        + " To hand it over, write into services.yaml: " + owner(claim)
+                : ": give one of them another host name, or say in services.yaml whose it is: " + owner(holder);
+        return new Refusal(
+                claim,
+                Kind.CONTESTED,
+                Optional.of(holder),
+                claim.description() + " has another application at " + claim.host() + " than " + holder.description()
+                        + ", which keeps the name" + remedy);
+    }
+
+    /** The entry of services.yaml that gives the host to the claim's node. */
+    static String owner(Claim claim) {
+        return "http: {" + claim.host() + ": {nodes: [" + claim.node() + "]}}";
+    }
+}

@@ -1,0 +1,65 @@
+package org.bolabaden.outrider.ownership;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Passes the claims of dead nodes on to living ones, for one host.
+ *
+ * <p>A container that was started after the node's last sign of life is its rescue, and always inherits. A container that was there before
+ * is another application that had lost the name. It inherits only a name without a guard: Outrider cannot compare two logins, and a
+ * node's death must not let in the visitors that the node refused.
+ *
+ * @param claims the oldest first
+ */
+record Succession(List<Claim> claims, NodeStates nodes) {
+    /** The dead claims that have an heir, and the claims that their guards still keep out. */
+    Stream<Refusal> refusals() {
+        return claims.stream()
+                .filter(this::isReplaced)
+                .flatMap(dead -> passOn(dead, heir(dead).orElseThrow()));
+    }
+
+    boolean isReplaced(Claim claim) {
+        return nodes.isDead(claim.node())
+                && living().noneMatch(claim::isTwinOf)
+                && heir(claim).isPresent();
+    }
+
+    private Optional<Claim> heir(Claim dead) {
+        return living().filter(claim -> rescues(claim, dead) || (!dead.isGuarded() && claim.yieldsTo(dead)))
+                .findFirst();
+    }
+
+    /** A guarded path needs a router of its own: the rescue's router for the whole host would open it. */
+    private boolean rescues(Claim claim, Claim dead) {
+        return isAfterDeath(claim, dead)
+                && (claim.competesWith(dead) || (claim.requests().all() && !dead.isGuarded()));
+    }
+
+    /** Without the dead claim, one that it had kept out would be older than the heir, and win. */
+    private Stream<Refusal> passOn(Claim dead, Claim heir) {
+        Stream<Refusal> keptOut = living().filter(claim -> dead.isGuarded() && !isAfterDeath(claim, dead))
+                .filter(claim -> claim.yieldsTo(dead) && !claim.isTwinOf(heir))
+                .map(claim -> Refusal.contested(claim, heir, nodes));
+        return Stream.concat(Stream.of(Refusal.replaced(dead, heir)), keptOut);
+    }
+
+    /** A dead twin's copy may have outlived it, so the last death among the twins counts. */
+    private boolean isAfterDeath(Claim claim, Claim dead) {
+        return claims.stream()
+                .filter(twin -> twin.isTwinOf(dead) && nodes.isDead(twin.node()))
+                .allMatch(twin -> claim.since().isAfter(death(twin)));
+    }
+
+    private Instant death(Claim claim) {
+        return Objects.requireNonNull(nodes.dead().get(claim.node()));
+    }
+
+    private Stream<Claim> living() {
+        return claims.stream().filter(claim -> claim.runs() && !nodes.isDead(claim.node()));
+    }
+}

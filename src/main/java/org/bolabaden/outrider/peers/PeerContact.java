@@ -1,0 +1,18 @@
+package org.bolabaden.outrider.peers;
+
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.discovery.NodeContact;
+
+/** Tells discovery which peers are heard. Pure. */
+public final class PeerContact {
+    private PeerContact() {}
+
+    public static NodeContact of(Peers fleet) {
+        return new NodeContact(
+                fleet.alive(),
+                fleet.members().stream()
+                        .filter(peer -> peer.contact() == Peer.Contact.DOWN)
+                        .collect(Collectors.toMap(
+                                Peer::node, peer -> peer.heard().orElse(peer.since()))));
+    }
+}

@@ -1,0 +1,103 @@
+package org.bolabaden.outrider.ownership;
+
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.Balance;
+import org.bolabaden.outrider.registry.Copies;
+import org.bolabaden.outrider.registry.DiscoveryRules;
+import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.Forwarding;
+import org.bolabaden.outrider.registry.Node;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.registry.ServedHost;
+
+/** Builds a claim with good defaults: an open container for all of shop.example.org, by Traefik's labels. */
+public final class Claims {
+    public static final String SHOP = "shop.example.org";
+    public static final NodeName ALDER = new NodeName("alder");
+    public static final NodeName BIRCH = new NodeName("birch");
+    public static final NodeName CEDAR = new NodeName("cedar");
+
+    private final NodeName node;
+    private final String application;
+    private final int minute;
+    private String host = SHOP;
+    private String path = "";
+    private int priority = 30;
+    private Claim.Guard guard = Claim.Guard.NONE;
+    private Copies copies = Copies.UNSAID;
+    private Optional<Instant> gone = Optional.empty();
+
+    private Claims(NodeName node, String application, int minute) {
+        this.node = node;
+        this.application = application;
+        this.minute = minute;
+    }
+
+    /** That node has had the application since that minute. */
+    static Claims of(NodeName node, String application, int minute) {
+        return new Claims(node, application, minute);
+    }
+
+    static Claim published(NodeName node, int minute) {
+        return Claim.published(SHOP, node, at(minute), Optional.empty());
+    }
+
+    static Instant at(int minute) {
+        return Instant.parse("2026-01-01T00:00:00Z").plusSeconds(60L * minute);
+    }
+
+    /** A fleet of alder, birch and cedar, in which services.yaml gives shop.example.org to those nodes. */
+    public static Registry registry(NodeName... listed) {
+        Map<NodeName, Node> nodes = new LinkedHashMap<>();
+        Stream.of(ALDER, BIRCH, CEDAR).forEach(node -> nodes.put(node, new Node(node, Optional.empty(), List.of())));
+        ServedHost shop = new ServedHost(Balance.ROUNDROBIN, Optional.empty(), List.of(), List.of(listed));
+        DiscoveryRules rules =
+                new DiscoveryRules(List.of(), List.of(), DiscoveryRules.ALL.schedule(), Map.of(SHOP, shop));
+        return new Registry("1", nodes, Map.of(), false, rules, Forwarding.NONE);
+    }
+
+    Claims host(String other) {
+        host = other;
+        return this;
+    }
+
+    Claims path(String prefix) {
+        path = prefix;
+        return priority(priority + prefix.length());
+    }
+
+    Claims priority(int other) {
+        priority = other;
+        return this;
+    }
+
+    Claims guard(Claim.Guard other) {
+        guard = other;
+        return this;
+    }
+
+    Claims login() {
+        return guard(new Claim.Guard(List.of(), true));
+    }
+
+    Claims copies(Copies other) {
+        copies = other;
+        return this;
+    }
+
+    Claims gone(int when) {
+        gone = Optional.of(at(when));
+        return this;
+    }
+
+    Claim build() {
+        Claim.Requests requests = new Claim.Requests(host + path, path.isEmpty(), Map.of(EdgeScheme.HTTPS, priority));
+        return new Claim(host, node, Claim.Source.TRAEFIK, requests, application, guard, copies, at(minute), gone);
+    }
+}

@@ -1,0 +1,156 @@
+package org.bolabaden.outrider.ownership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.bolabaden.outrider.ownership.Claims.ALDER;
+import static org.bolabaden.outrider.ownership.Claims.BIRCH;
+import static org.bolabaden.outrider.ownership.Claims.CEDAR;
+import static org.bolabaden.outrider.ownership.Claims.of;
+import static org.bolabaden.outrider.ownership.Claims.published;
+
+import java.util.List;
+import java.util.Map;
+import org.bolabaden.outrider.registry.Copies;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.Registry;
+import org.junit.jupiter.api.Test;
+
+/** Who owns a name. */
+class NameOwnersTest {
+    private Registry files = Claims.registry();
+    private NodeStates nodes = NodeStates.ALL_ALIVE;
+
+    private void alderDiesAt(int minute) {
+        nodes = new NodeStates(Map.of(ALDER, Claims.at(minute)), Map.of());
+    }
+
+    private Ownership decide(Claim... claims) {
+        return new NameOwners(files, nodes).of(List.of(claims));
+    }
+
+    private List<Claim> serving(Claim... claims) {
+        return decide(claims).served().stream().flatMap(List::stream).toList();
+    }
+
+    @Test
+    void theOlderKindOfLabelKeepsTheWholeHost() {
+        Claim path = of(ALDER, "api", 1).path("/api").build();
+
+        assertThat(serving(path, published(BIRCH, 2))).containsExactly(path);
+        assertThat(serving(path, published(BIRCH, 0))).containsExactly(published(BIRCH, 0));
+    }
+
+    @Test
+    void aGuardedHostDoesNotFallToTheOtherKindOfLabelWhileItsContainerRestarts() {
+        Claim restarting = of(ALDER, "shop", 1).login().gone(5).build();
+
+        assertThat(serving(restarting, published(BIRCH, 2))).containsExactly(restarting);
+        assertThat(serving(restarting, published(BIRCH, 6))).containsExactly(published(BIRCH, 6));
+    }
+
+    @Test
+    void routersForDifferentPathsOfAHostServeFromDifferentNodes() {
+        Claim whole = of(ALDER, "mesh", 1).build();
+        Claim path = of(BIRCH, "ui", 2).path("/ui").build();
+
+        assertThat(serving(whole, path)).containsExactly(whole, path);
+    }
+
+    @Test
+    void nodesOfServicesYamlBindEveryRuleAndEveryKindOfLabel() {
+        files = Claims.registry(CEDAR);
+        Claim listed = of(CEDAR, "shop", 9).build();
+        Claim path = of(ALDER, "api", 1).path("/api").build();
+
+        assertThat(serving(listed, path, published(BIRCH, 0))).containsExactly(listed);
+        assertThat(serving(of(ALDER, "shop", 1).build())).isEmpty();
+    }
+
+    @Test
+    void aListedNodeKeepsItsNameWhileItIsStillHeardUnderItsFormerOne() {
+        files = Claims.registry(CEDAR);
+        NodeName former = new NodeName("node3");
+        nodes = new NodeStates(Map.of(), Map.of(former, CEDAR));
+
+        assertThat(serving(of(former, "shop", 1).build())).hasSize(1);
+    }
+
+    @Test
+    void aHostWithAnotherNodesNameIsRefusedUnlessThatIsItsDomain() {
+        Claim foreign = of(BIRCH, "logs", 1).host("logs.alder.example.org").build();
+        Claim inDomain = of(BIRCH, "logs", 1).host("logs.alder.org").build();
+
+        assertThat(serving(foreign, inDomain)).containsExactly(inDomain);
+        assertThat(decide(foreign).refused().getFirst().reason()).contains("the node alder", "nodes: [birch]");
+    }
+
+    @Test
+    void aContainerThatIsStartedAfterANodesDeathGetsItsNameWhateverItIsCalled() {
+        Claim dead = of(ALDER, "shop", 1).login().priority(50).build();
+        Claim rescue = of(BIRCH, "shop-rescue", 6).build();
+        alderDiesAt(5);
+
+        assertThat(serving(dead, rescue)).containsExactly(rescue);
+    }
+
+    @Test
+    void anOpenNameOfADeadNodePassesToTheApplicationThatHadLostIt() {
+        Claim waiting = of(BIRCH, "other", 2).build();
+        alderDiesAt(5);
+
+        assertThat(serving(of(ALDER, "shop", 1).build(), waiting)).containsExactly(waiting);
+    }
+
+    @Test
+    void aGuardedNameOfADeadNodeDoesNotPassToTheApplicationThatHadLostIt() {
+        Claim dead = of(ALDER, "shop", 1).login().build();
+        Claim waiting = of(BIRCH, "other", 2).build();
+        Claim rescue = of(CEDAR, "shop-rescue", 6).login().build();
+        alderDiesAt(5);
+
+        assertThat(serving(dead, waiting)).containsExactly(dead);
+        assertThat(serving(dead, published(BIRCH, 2))).containsExactly(dead);
+        assertThat(decide(dead, waiting).refused().getFirst().reason()).contains("alder is dead", "nodes: [birch]");
+        assertThat(serving(dead, waiting, rescue)).containsExactly(rescue);
+    }
+
+    @Test
+    void aGuardedPathOfADeadNodeDoesNotFallToARouterForTheWholeHost() {
+        Claim admin = of(ALDER, "admin", 1).path("/admin").login().build();
+        Claim rescue = of(BIRCH, "shop", 6).build();
+        alderDiesAt(5);
+
+        assertThat(serving(admin, rescue)).containsExactly(admin, rescue);
+    }
+
+    @Test
+    void aDeadNodesLivingTwinKeepsTheName() {
+        Claim dead = of(ALDER, "shop", 1).build();
+        Claim twin = of(CEDAR, "shop", 3).build();
+        alderDiesAt(5);
+
+        assertThat(serving(dead, of(BIRCH, "other", 2).build(), twin)).containsExactly(dead, twin);
+    }
+
+    @Test
+    void copiesTakeTurnsByAgeOrInTheOrderOfNodes() {
+        Claim older = of(CEDAR, "ledger", 1).copies(Copies.ONE_AT_A_TIME).build();
+        Claim newer = of(ALDER, "ledger-spare", 2).copies(Copies.ONE_AT_A_TIME).build();
+
+        assertThat(decide(newer, older).served()).containsExactly(List.of(older, newer));
+        files = Claims.registry(ALDER, CEDAR);
+        assertThat(decide(newer, older).served()).containsExactly(List.of(newer, older));
+    }
+
+    @Test
+    void allRulesOfAHostTakeTurnsInOneOrder() {
+        Ownership owners = decide(
+                of(BIRCH, "app", 1).build(),
+                of(ALDER, "app", 2).build(),
+                of(ALDER, "api", 2).path("/api").build(),
+                of(BIRCH, "api", 3).path("/api").build());
+
+        assertThat(owners.served())
+                .hasSize(2)
+                .allSatisfy(twins -> assertThat(twins).extracting(Claim::node).containsExactly(BIRCH, ALDER));
+    }
+}
