@@ -1,18 +1,25 @@
 package org.bolabaden.outrider.watch;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.discovery.WatchedBackend;
+import org.bolabaden.outrider.health.BackendHealth;
+import org.bolabaden.outrider.health.HealthTracker;
+import org.bolabaden.outrider.probe.FailureReason;
+import org.bolabaden.outrider.probe.ProbeEngine;
+import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.Backend;
+import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * Says whose certificate is looked at next. A name that is not asked would otherwise keep the certificate of its first check. A handshake
+ * Looks at the certificates of names that are not asked. They would otherwise keep the certificate of their first check. A handshake
  * costs as much as thirty checks of a way, so the names behind an edge take turns. Not thread-safe.
  */
 final class CertificateRounds {
@@ -21,18 +28,44 @@ final class CertificateRounds {
     private static final int EVERY = 15;
 
     private final Map<Endpoint, Long> knocks = new HashMap<>();
+    private final HealthTracker health;
 
-    /** The way to that edge has passed a check. Returns the name whose turn it is, if one's is. */
-    Optional<WatchedBackend> next(Endpoint edge, List<WatchedBackend> names) {
-        long count = knocks.merge(edge, 1L, Long::sum);
-        return count % EVERY != 0 || names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(names.get((int) (count / EVERY % names.size())))
-                        .filter(name -> name.backend().tls());
+    CertificateRounds(HealthTracker health) {
+        this.health = health;
     }
 
-    /** A handshake for that name, without a request. */
-    static Backend handshake(Backend name) {
+    /** The way to that edge has passed a check. If a certificate is not the known one, all names that had it are asked. */
+    void passed(Endpoint edge, List<WatchedBackend> names, ProbeEngine engine) {
+        long count = knocks.merge(edge, 1L, Long::sum);
+        if (count % EVERY != 0 || names.isEmpty()) {
+            return;
+        }
+        Backend name = names.get((int) (count / EVERY % names.size())).backend();
+        expiry(name.id()).ifPresent(known -> {
+            var _ = engine.probeOnce(handshake(name)).thenAccept(result -> {
+                if (differs(result, known)) {
+                    List<BackendId> sharing = names.stream()
+                            .map(other -> other.backend().id())
+                            .filter(id -> expiry(id).equals(Optional.of(known)))
+                            .toList();
+                    engine.doubt(sharing, Looks.spread(sharing.size()));
+                }
+            });
+        });
+    }
+
+    private Optional<Instant> expiry(BackendId name) {
+        return health.of(name).flatMap(BackendHealth::certificateExpiry);
+    }
+
+    private static boolean differs(ProbeResult result, Instant known) {
+        return result.failure()
+                .map(why -> why.kind().equals(FailureReason.Kind.TLS)
+                        && !why.detail().equals("timeout"))
+                .orElseGet(() -> !result.observed().certificateExpiry().equals(Optional.of(known)));
+    }
+
+    private static Backend handshake(Backend name) {
         return name.of(
                 SERVICE, new Check.Tls(new Check.Common(name.check().schedule()), Duration.ZERO, Optional.empty()));
     }

@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 public final class ContainerWatch implements ProbeListener, Stage {
     // A repeated result only keeps the latency and the penalty for flapping up to date: news do not wait for it.
     private static final int RESTING_INTERVALS = 5;
-    private static final long EARLY_MILLIS = 20;
 
     private final DiscoveryStage discovery;
     private final HealthTracker health;
@@ -41,9 +40,9 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private final ProbeMetrics counts;
     private final Ways ways = new Ways();
     private final OwnContainers own = new OwnContainers();
-    private final CertificateRounds certificates = new CertificateRounds();
+    private final CertificateRounds certificates;
     private final Set<String> vouched = new HashSet<>();
-    private final int phase = ThreadLocalRandom.current().nextInt(1 << 20);
+    private final Beat beat = new Beat(ThreadLocalRandom.current().nextInt(1 << 20));
 
     private @Nullable ProbeEngine engine;
     private @Nullable Looks looks;
@@ -64,6 +63,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         this.health = health;
         this.judge = judge;
         this.counts = counts;
+        this.certificates = new CertificateRounds(health);
     }
 
     /**
@@ -94,12 +94,16 @@ public final class ContainerWatch implements ProbeListener, Stage {
 
     private synchronized void follow() {
         List<WatchedBackend> now = discovery.watched();
-        if (looks == null || now.equals(followed)) {
+        if (looks == null) {
+            return;
+        }
+        boolean same = now.equals(followed);
+        followed = now;
+        if (same) {
             return;
         }
         Map<BackendId, WatchedBackend> before = names;
-        followed = now;
-        names = now.stream().collect(Collectors.toMap(name -> name.backend().id(), name -> name, (one, same) -> one));
+        names = now.stream().collect(Collectors.toMap(name -> name.backend().id(), name -> name, (one, other) -> one));
         List<Backend> signs = Stream.concat(ways.follow(now), own.follow(now)).toList();
         looks.engine().beside(signs);
         looks.engine().within(signs.stream().map(Backend::id).toList(), Duration.ZERO);
@@ -160,7 +164,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
         }
         Duration delay = judged(name, KnownResults.byRoundTrip(known.get(), false));
         Duration resting = backend.check().schedule().interval().multipliedBy(RESTING_INTERVALS);
-        return Optional.of(advice instanceof Advice.Dead ? delay : withOthers(resting, Instant.now()));
+        return Optional.of(advice instanceof Advice.Dead ? delay : beat.next(resting, Instant.now()));
     }
 
     @Override
@@ -186,10 +190,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
             OwnContainers.ports(name)
                     .forEach(port -> looks().engine().probeSoon(new BackendId(OwnContainers.SERVICE, port)));
         }
-        boolean waking = own.sleeps(name)
-                && result.failure()
-                        .filter(why -> why.kind().equals(FailureReason.Kind.RESPONSE_TIMEOUT))
-                        .isPresent();
+        boolean waking = own.sleeps(name) && Sleep.isHeld(result);
         ProbeResult seen = KnownResults.byRoundTrip(result, waking);
         if (result.passed() && own.advice(name) instanceof Advice.Dead(FailureReason why)) {
             seen = health.of(backend.id())
@@ -231,50 +232,16 @@ public final class ContainerWatch implements ProbeListener, Stage {
         List<WatchedBackend> changed = ways.seen(edge, result);
         if (result.passed()) {
             looks().soon(changed);
-            certificates.next(edge, ways.names(edge)).ifPresent(this::lookAtCertificate);
+            certificates.passed(edge, ways.names(edge), looks().engine());
         } else {
             looks().suspect(changed);
         }
         return delay(ways.sign(edge), way, result);
     }
 
-    /** One certificate may be that of all names at its edge. */
-    private void lookAtCertificate(WatchedBackend name) {
-        ProbeEngine checks = looks().engine();
-        Optional<Instant> expiry = health.of(name.backend().id()).flatMap(BackendHealth::certificateExpiry);
-        List<BackendId> sharing = ways.names(name.backend().address()).stream()
-                .map(other -> other.backend().id())
-                .filter(id ->
-                        health.of(id).flatMap(BackendHealth::certificateExpiry).equals(expiry))
-                .toList();
-        if (expiry.isPresent()) {
-            var _ = checks.probeOnce(CertificateRounds.handshake(name.backend()))
-                    .thenAccept(result -> {
-                        boolean refused = result.failure()
-                                .filter(why -> why.kind().equals(FailureReason.Kind.TLS)
-                                        && !why.detail().equals("timeout"))
-                                .isPresent();
-                        if (refused
-                                || (result.passed()
-                                        && !result.observed()
-                                                .certificateExpiry()
-                                                .equals(expiry))) {
-                            checks.doubt(sharing, Looks.spread(sharing.size()));
-                        }
-                    });
-        }
-    }
-
     private Duration delay(Sign sign, Backend check, ProbeResult result) {
         return sign.unusualDelay(looks().settings().fastInterval())
-                .orElseGet(() -> withOthers(check.check().schedule().interval(), result.at()));
-    }
-
-    /** About one period, so that all of that period are due at the same instant: to wake up for a check costs more than the check. */
-    private Duration withOthers(Duration period, Instant from) {
-        long millis = period.toMillis();
-        return Duration.ofMillis(
-                millis + EARLY_MILLIS - Math.floorMod(from.toEpochMilli() + phase + EARLY_MILLIS, millis));
+                .orElseGet(() -> beat.next(check.check().schedule().interval(), result.at()));
     }
 
     private Looks looks() {

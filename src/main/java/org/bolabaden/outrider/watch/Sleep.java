@@ -46,15 +46,19 @@ record Sleep(Step step, int wakings, Optional<Instant> answered) {
             boolean badGateway = result.failure().isPresent() && result.status() != 0;
             return sleeps() && badGateway ? UNKNOWN : this;
         }
-        boolean held = result.failure()
-                .filter(why -> why.kind().equals(Kind.RESPONSE_TIMEOUT))
-                .isPresent();
-        return held || result.status() / 100 == 2
+        return isHeld(result) || result.status() / 100 == 2
                 ? SLEEPS
                 : new Sleep(
                         Step.ANSWERED,
                         wakings,
                         Optional.of(result.at().plusNanos(result.timings().total())));
+    }
+
+    /** Whether the request got no answer in time, as from a middleware that waits for the container. */
+    static boolean isHeld(ProbeResult result) {
+        return result.failure()
+                .filter(why -> why.kind().equals(Kind.RESPONSE_TIMEOUT))
+                .isPresent();
     }
 
     /** A check of the port has ended. */
