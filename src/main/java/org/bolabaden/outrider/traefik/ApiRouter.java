@@ -36,6 +36,7 @@ final class ApiRouter {
     private Optional<Written> last = Optional.empty();
     private Optional<Long> ignoredSince = Optional.empty();
     private int attempt;
+    private boolean unlogged;
 
     private record Written(Path file, String text, boolean open) {}
 
@@ -55,11 +56,17 @@ final class ApiRouter {
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList();
-        Written next = new Written(file, ApiRouterFile.text(key, sources, entryPoints), attempt > 0 || isOpen(file));
+        Written next =
+                new Written(file, ApiRouterFile.text(key, sources, entryPoints, unlogged), attempt > 0 || isOpen(file));
         if (!last.equals(Optional.of(next)) || !Files.exists(file)) {
             write(file, rendered, next.text(), next.open());
             last = Optional.of(next);
         }
+    }
+
+    /** Whether the file has to keep the router out of the access log from the next {@link #keep} on. */
+    void unlogged(boolean wanted) {
+        unlogged = wanted;
     }
 
     /** Returns true if this or an earlier process has written the file. */

@@ -35,11 +35,13 @@ final class ApiRouterFile {
      *
      * @param sources this machine's addresses
      * @param entryPoints at which the router listens besides the default ones
+     * @param unlogged whether it says that it is in no access log; Traefik before 3.3 drops all files for that key
      */
-    static String text(ApiKey key, List<InetAddress> sources, List<String> entryPoints) {
+    static String text(ApiKey key, List<InetAddress> sources, List<String> entryPoints, boolean unlogged) {
+        String more = unlogged ? "observability: {accessLogs: false}, " : "";
         String named = entryPoints.isEmpty()
                 ? ""
-                : routers(":api:named", key, "entryPoints: " + list(entryPoints.stream()) + ", ");
+                : routers(":api:named", key, "entryPoints: " + list(entryPoints.stream()) + ", " + more);
         return """
                 # Written by Outrider: its own way to Traefik's API. Host name and password are new at each start.
                 tls:
@@ -52,12 +54,12 @@ final class ApiRouterFile {
                     ":api:password": {basicAuth: {users: ["%s"]}}
                   routers:
                 """.formatted(ALPN, list(sources.stream().map(InetAddress::getHostAddress)), NOT_LOCAL, key.htpasswd())
-                + routers(":api", key, "")
+                + routers(":api", key, more)
                 + named;
     }
 
-    private static String routers(String name, ApiKey key, String entryPoints) {
-        String common = entryPoints + "rule: \"Host(`" + key.host() + "`)\", tls: {options: \":api\"}";
+    private static String routers(String name, ApiKey key, String keys) {
+        String common = keys + "rule: \"Host(`" + key.host() + "`)\", tls: {options: \":api\"}";
         return """
                     "%1$s": {%2$s, priority: 1000000, service: "api@internal", middlewares: [":api:local", ":api:password", ":api"]}
                     "%1$s:off": {%2$s, priority: 999999, service: "noop@internal"}

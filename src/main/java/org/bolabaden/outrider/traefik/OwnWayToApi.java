@@ -73,9 +73,13 @@ final class OwnWayToApi {
             }
             if (found.isPresent()) {
                 router.notIgnored();
+                router.unlogged(found.get().logsInternals());
+                router.keep(rendered, settings, ways.addresses());
                 return found.get();
             }
         }
+        // The next Traefik may be an earlier release.
+        router.unlogged(false);
         IOException failure = judge(failures, ways, refused);
         unfinishedHandshakes = failures.getFirst() instanceof ConnectException ? 0 : unfinishedHandshakes + 1;
         // A Traefik that starts beside a file that it may not read never starts its file provider. So the first file

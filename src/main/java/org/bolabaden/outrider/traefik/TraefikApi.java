@@ -110,10 +110,18 @@ public final class TraefikApi {
 
     /** Whether one of its resolvers proves names by TLS-ALPN-01, as far as it says: Traefik 3.3 and later do. */
     public boolean usesTlsChallenge() {
+        return hasSetting("\"tlsChallenge\":");
+    }
+
+    /** Whether its access log has the requests to its API. Only releases that know a router's {@code observability} tell. */
+    boolean logsInternals() {
+        return hasSetting("\"addInternals\":true");
+    }
+
+    private boolean hasSetting(String json) {
         try (InputStream archive = new GZIPInputStream(
                 new ByteArrayInputStream(fetch("support-dump").bytes()))) {
-            return new String(archive.readNBytes(SETTINGS_BYTES), StandardCharsets.ISO_8859_1)
-                    .contains("\"tlsChallenge\":");
+            return new String(archive.readNBytes(SETTINGS_BYTES), StandardCharsets.ISO_8859_1).contains(json);
         } catch (IOException older) {
             return false;
         }

@@ -47,8 +47,9 @@ class QuietFleetIT {
         alder = fleet.node(1);
         birch = fleet.node(2);
         fleet.services("discovery: {harmless: [wake@file, login@file]}");
+        alder.traefik().line("3.0").settings("api: {}\naccessLog: {filePath: %s}".formatted(accessLog(alder)));
+        birch.traefik().settings("api: {}\naccessLog: {filePath: %s, addInternals: true}".formatted(accessLog(birch)));
         for (FleetNode node : fleet.nodes()) {
-            node.traefik().settings("api: {}\naccessLog: {filePath: " + accessLog(node) + "}");
             node.outrider()
                     .set("health_checks", "{interval: 500ms, timeout: %ds, flap: off}".formatted(TIMEOUT.toSeconds()));
             node.serve(COUNTED, counted(node, Duration.ZERO));

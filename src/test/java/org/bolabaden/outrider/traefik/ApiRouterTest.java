@@ -116,7 +116,7 @@ class ApiRouterTest {
     void theFileAndTraefiksLogHoldNothingThatOpensTheApi() throws IOException {
         ApiKey key = ApiKey.random();
         try (TraefikProcess traefik = traefik()
-                .file(ApiRouterFile.NAME, ApiRouterFile.text(key, List.of(LOOPBACK), List.of()))
+                .file(ApiRouterFile.NAME, ApiRouterFile.text(key, List.of(LOOPBACK), List.of(), false))
                 .start()) {
             traefik.awaitRouter(":api");
             Way way = ways(traefik.port("websecure")).direct().getFirst();
