@@ -1,8 +1,10 @@
 package org.bolabaden.outrider.sentinel;
 
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +17,7 @@ import org.bolabaden.outrider.redis.RedisConnector;
 import org.bolabaden.outrider.redis.RedisProtocolException;
 import org.bolabaden.outrider.redis.RedisRefusedException;
 import org.bolabaden.outrider.redis.Reply;
+import org.bolabaden.outrider.registry.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +25,16 @@ import org.jspecify.annotations.Nullable;
  * and more often when a change is near. Subscribing comes first, so that nothing falls in between.
  *
  * <p>Two connections: one that is subscribed, and one that asks. A sentinel that was stopped keeps both open and says
- * nothing, so the subscribed one is asked PING every second; no answer within a second is the end of both.
+ * nothing, so no answer within a second is the end of both. The subscribed one is asked PING every five seconds.
+ *
+ * <p>While nothing happens, four of five rounds ask {@code SENTINEL MASTER} alone. All that the other questions tell is published too.
  *
  * <p>To be used on its event loop alone.
  */
 final class SentinelSession {
     static final Duration CALM = Duration.ofSeconds(1);
     static final Duration URGENT = Duration.ofMillis(200);
+    private static final Duration THOROUGHLY = Duration.ofSeconds(5);
     private static final Duration CONNECT = Duration.ofSeconds(1);
     private static final Duration ANSWER = Duration.ofSeconds(1);
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
@@ -40,7 +46,7 @@ final class SentinelSession {
     private final ConnectionTarget place;
     private final RedisConnector dialer;
     private final SentinelSet listener;
-    private final long ticker;
+    private final Map<String, Map<SentinelId, Endpoint>> othersByMaster = new HashMap<>();
 
     private Set<String> masters = Set.of();
     private boolean urgent;
@@ -55,6 +61,8 @@ final class SentinelSession {
     private boolean asking;
     private boolean askAgain;
     private boolean tilt;
+    private boolean deaf;
+    private long ticker;
     private long askedAt;
     private long pingedAt;
     private boolean closed;
@@ -63,7 +71,7 @@ final class SentinelSession {
         this.place = place;
         this.dialer = dialer;
         this.listener = listener;
-        this.ticker = dialer.vertx().setPeriodic(URGENT.toMillis(), fired -> tick());
+        awaitTick();
     }
 
     ConnectionTarget place() {
@@ -81,6 +89,11 @@ final class SentinelSession {
         boolean sooner = soon && !urgent;
         masters = Set.copyOf(wanted);
         urgent = soon;
+        othersByMaster.keySet().retainAll(masters);
+        if (sooner) {
+            dialer.vertx().cancelTimer(ticker);
+            awaitTick();
+        }
         if (more || sooner) {
             ask();
         }
@@ -136,6 +149,7 @@ final class SentinelSession {
     private void subscribed(int own) {
         if (own == generation) {
             tilt = false;
+            deaf = false;
             ask();
         }
     }
@@ -145,6 +159,7 @@ final class SentinelSession {
         if (!(fault instanceof RedisRefusedException refused) || !refused.code().equals("NOPERM")) {
             lost(own, fault);
         } else if (own == generation) {
+            deaf = true;
             listener.deaf(this, String.valueOf(refused.getMessage()));
             ask();
         }
@@ -166,18 +181,29 @@ final class SentinelSession {
         ask();
     }
 
+    /** All sessions tick at the same instant: to wake up for a question costs more than the question. */
+    private void awaitTick() {
+        long pace = (urgent ? URGENT : CALM).toMillis();
+        long now = Math.floorDiv(System.nanoTime(), 1_000_000);
+        ticker = dialer.vertx().setTimer(pace - Math.floorMod(now, pace), fired -> {
+            awaitTick();
+            tick();
+        });
+    }
+
     private void tick() {
         RedisConnection subscribed = events;
         if (subscribed == null || id == null) {
             return;
         }
         long now = System.nanoTime();
-        if (now - pingedAt >= CALM.toNanos()) {
+        boolean thorough = now - pingedAt >= THOROUGHLY.minus(URGENT).toNanos();
+        if (thorough) {
             pingedAt = now;
             ping(generation, subscribed);
         }
-        if (now - askedAt >= (urgent ? URGENT : CALM).toNanos()) {
-            ask();
+        if (now - askedAt >= URGENT.toNanos()) {
+            ask(thorough || urgent || tilt || deaf || !othersByMaster.keySet().containsAll(masters));
         }
     }
 
@@ -204,6 +230,10 @@ final class SentinelSession {
 
     /** Asks about every master now, or once more when the answers to the questions under way are in. */
     void ask() {
+        ask(true);
+    }
+
+    private void ask(boolean thorough) {
         RedisConnection link = questions;
         if (link == null || id == null) {
             return;
@@ -217,8 +247,10 @@ final class SentinelSession {
         askedAt = System.nanoTime();
         int own = generation;
         List<Future<?>> answers = new ArrayList<>();
-        answers.add(link.ask(ANSWER, "INFO", "sentinel").onSuccess(info -> informed(own, info.text())));
-        masters.forEach(master -> answers.add(ask(own, link, master)));
+        if (thorough) {
+            answers.add(link.ask(ANSWER, "INFO", "sentinel").onSuccess(info -> informed(own, info.text())));
+        }
+        masters.forEach(master -> answers.add(thorough ? ask(own, link, master) : askBriefly(own, link, master)));
         Future.join(answers).onComplete(done -> {
             if (own == generation) {
                 asking = false;
@@ -257,8 +289,31 @@ final class SentinelSession {
         });
     }
 
+    /** Anything but a calm view is dropped, and all is asked: during a failover the view alone may name the wrong address. */
+    private Future<?> askBriefly(int own, RedisConnection link, String master) {
+        return link.ask(ANSWER, "SENTINEL", "MASTER", master).andThen(view -> {
+            if (own != generation) {
+                return;
+            }
+            if (view.failed() && !(view.cause() instanceof RedisRefusedException)) {
+                lost(own, view.cause());
+                return;
+            }
+            Map<SentinelId, Endpoint> others = othersByMaster.get(master);
+            Optional<MasterView> calm = Optional.ofNullable(known(view))
+                    .map(reply -> ReplyParser.pairs(reply.words()))
+                    .filter(fields -> "master".equals(fields.get("flags")))
+                    .flatMap(fields -> ReplyParser.master(fields, List.of()));
+            if (calm.isPresent() && others != null) {
+                listener.viewed(this, master, calm.get(), others);
+            } else {
+                askAgain = true;
+            }
+        });
+    }
+
     /** What not every login may ask for. */
-    private static @Nullable Reply known(Future<Reply> answer) {
+    private static @Nullable Reply known(AsyncResult<Reply> answer) {
         return answer.succeeded() ? answer.result() : null;
     }
 
@@ -278,7 +333,9 @@ final class SentinelSession {
         List<List<String>> lists = others == null ? List.of() : others.lists();
         List<Map<String, String>> sentinels =
                 lists.stream().map(ReplyParser::pairs).toList();
-        listener.viewed(this, master, seen.get(), ReplyParser.others(sentinels));
+        Map<SentinelId, Endpoint> named = ReplyParser.others(sentinels);
+        othersByMaster.put(master, named);
+        listener.viewed(this, master, seen.get(), named);
     }
 
     /** It answers what it was connected to for: a login that may subscribe and not ask is none. */
@@ -307,6 +364,7 @@ final class SentinelSession {
     private void hangUp() {
         generation++;
         id = null;
+        othersByMaster.clear();
         asking = false;
         RedisConnection first = events;
         RedisConnection second = questions;

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.sidecar;
 
+import io.smallrye.common.annotation.NonBlocking;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.bolabaden.outrider.sentinel.ServiceUpdate;
 import org.bolabaden.outrider.stages.Stages;
@@ -14,7 +15,9 @@ class SentinelSignals {
         this.stages = stages;
     }
 
+    // Without the second annotation each signal would be handed to a worker, which costs more than taking it.
     @Incoming("sentinel-signals")
+    @NonBlocking
     void heard(ServiceUpdate signal) {
         stages.primaries().heard(signal);
     }
