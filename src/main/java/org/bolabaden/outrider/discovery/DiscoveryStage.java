@@ -61,6 +61,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
             new DrainedContainers(() -> running().registry());
     private final SilentNodes silent = new SilentNodes();
     private final OwnerWatch owners;
+    private final LastResult<DiscoveryStatus> status = new LastResult<>();
     private final Worker worker;
     private volatile Supplier<Map<NodeName, Optional<NodeOffers>>> heard = Map::of;
     private volatile Supplier<NodeContact> contact = () -> NodeContact.UNKNOWN;
@@ -80,6 +81,9 @@ public final class DiscoveryStage implements Stage, CauseSource {
     private final LinkWatch links;
     private Map<NodeName, NodeOffers> written;
     private SharedServices.Known claimed;
+    private final LastResult<HopChoices> choices = new LastResult<>();
+    private final LastResult<Set<NodeName>> peers = new LastResult<>();
+    private final LastResult<Map<NodeName, LinkWatch.Other>> linked = new LastResult<>();
     private boolean working;
     private boolean awaiting = true;
 
@@ -330,7 +334,11 @@ public final class DiscoveryStage implements Stage, CauseSource {
                         passed.through().fault())
                 .flatMap(Optional::stream)
                 .toList();
-        return merged.status(passed.home(offers.seen().home()), traefik.fault(), offers.advice(), faults);
+        DiscoveredState state = merged;
+        List<AtHome> home = passed.home(offers.seen().home());
+        Optional<String> fault = traefik.fault();
+        Optional<EdgeAdvice> advice = offers.advice();
+        return status.of(List.of(state, home, fault, advice, faults), () -> state.status(home, fault, advice, faults));
     }
 
     /** The least time between two checks of a healthy backend; empty: its own interval. Quick. */
@@ -341,7 +349,9 @@ public final class DiscoveryStage implements Stage, CauseSource {
     private Duration turn() {
         Configuration now = files.get();
         if (now.settings().discovery().isPresent()) {
-            offers.tell(links.look(merged.choices().linked()));
+            DiscoveredState state = merged;
+            offers.tell(
+                    links.look(linked.of(List.of(state), () -> state.choices().linked())));
             Map<NodeName, NodeOffers> latest = latest(now);
             if (!latest.equals(offersByNode)) {
                 offersByNode = latest;
@@ -391,7 +401,10 @@ public final class DiscoveryStage implements Stage, CauseSource {
                         settings,
                         found.edge(),
                         own,
-                        HopChoices.of(settings, files.get().registry(), offersByNode, prover.known())
+                        choices.of(
+                                        List.of(files.get(), offersByNode, prover.known()),
+                                        () -> HopChoices.of(
+                                                settings, files.get().registry(), offersByNode, prover.known()))
                                 .offers()
                                 .values())));
     }
@@ -426,7 +439,10 @@ public final class DiscoveryStage implements Stage, CauseSource {
     /** Returns each node's latest offers, including those restored from disk. */
     private Map<NodeName, NodeOffers> latest(Configuration now) {
         Map<NodeName, NodeOffers> all = new TreeMap<>(offersByNode);
-        all.keySet().retainAll(PeerList.of(now.settings(), now.registry()).keySet());
+        all.keySet()
+                .retainAll(peers.of(
+                        List.of(now),
+                        () -> PeerList.of(now.settings(), now.registry()).keySet()));
         heard.get()
                 .forEach((node, said) -> silent.holding(node, said, Optional.ofNullable(all.get(node)), clock.instant())
                         .ifPresentOrElse(held -> all.put(node, held), () -> all.remove(node)));

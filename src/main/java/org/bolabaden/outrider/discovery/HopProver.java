@@ -35,6 +35,7 @@ final class HopProver implements AutoCloseable {
     private static final Duration PACE = Duration.ofSeconds(1);
     // Each node and each name may take seconds.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
+    private static final Duration BETWEEN_COMPARISONS = Duration.ofSeconds(10);
     private static final int KEY_BYTES = 16;
 
     private final Supplier<Configuration> files;
@@ -50,7 +51,12 @@ final class HopProver implements AutoCloseable {
     private final String key;
     private final NodeNames names;
     private final OwnerProofs owners;
+    private final LastResult<Set<String>> hosts = new LastResult<>();
+    private final LastResult<Questions> questions = new LastResult<>();
+    private final LastResult<ListenerProofs.Question> ofListener = new LastResult<>();
     private ListenerProofs listener;
+
+    private record Questions(HopChoices choices, Map<NodeDoor, OwnerProofs.Question> ofOwners) {}
 
     /**
      * Knows what an earlier process knew, and asks nothing before its start.
@@ -110,17 +116,23 @@ final class HopProver implements AutoCloseable {
             return PACE;
         }
         Map<NodeName, NodeOffers> said = offers.get();
-        Map<String, List<InetAddress>> resolved = names.resolve(PeerEdges.names(now.settings(), now.registry(), said));
+        Map<String, List<InetAddress>> resolved = names.resolve(
+                hosts.of(List.of(now, said), () -> PeerEdges.names(now.settings(), now.registry(), said)));
         publish(new KnownHops(key, resolved, known.proofs(), known.listener(), known.through(), known.faults()));
-        HopChoices choices = HopChoices.of(now.settings(), now.registry(), said, known);
-        keepRouters(now, Optional.of(choices));
-        Map<NodeDoor, OwnerProofs.Question> questions = choices.ownerQuestions();
-        Map<NodeDoor, HopProof> proofs = owners.prove(questions);
+        // The routers' file is compared every ten seconds, and after a failure at each turn.
+        long round = System.nanoTime() / (fault.isEmpty() ? BETWEEN_COMPARISONS.toNanos() : 1);
+        Questions asked = questions.of(List.of(now, said, known, round), () -> {
+            HopChoices choices = HopChoices.of(now.settings(), now.registry(), said, known);
+            keepRouters(now, Optional.of(choices));
+            return new Questions(choices, choices.ownerQuestions());
+        });
+        Map<NodeDoor, HopProof> proofs = owners.prove(asked.ofOwners());
         Endpoint bind = wanted.get().hopBind();
         if (!bind.toString().equals(known.listener())) {
             listener = new ListenerProofs(Set.of());
         }
-        listener.prove(choices.listenerQuestion(bind, proofs));
+        listener.prove(
+                ofListener.of(List.of(asked, proofs), () -> asked.choices().listenerQuestion(bind, proofs)));
         publish(new KnownHops(key, resolved, proofs, bind.toString(), listener.through(), listener.faults()));
         return Collections.min(List.of(PACE, owners.pause(), listener.pause()));
     }

@@ -156,7 +156,8 @@ final class OwnOffers {
     private void publish(Seen next) {
         boolean news =
                 !next.offers().equals(seen.offers()) || !next.containers().equals(seen.containers());
-        seen = next;
+        // Equal offers stay the same object, which is compared at no cost.
+        seen = news ? next : new Seen(seen.offers(), next.home(), seen.containers());
         if (news) {
             changed.run();
         }

@@ -19,10 +19,12 @@ import org.bolabaden.outrider.registry.Stage;
  * a check does. What it sees makes that backend be asked at once, and nothing more.
  *
  * <p>A reading costs HAProxy and us time that grows with the number of servers, so the pause is a hundred times what the
- * last one took, and 100 ms at least.
+ * last one took, and 100 ms at least. Once no counter has moved for ten readings, it is half a second at least.
  */
 public final class PassiveChecks implements Stage {
     private static final long SHORTEST_PAUSE = Duration.ofMillis(100).toNanos();
+    private static final long IDLE_PAUSE = Duration.ofMillis(500).toNanos();
+    private static final int IDLE_READINGS = 10;
     private static final long LONGEST_PAUSE = Duration.ofSeconds(2).toNanos();
     private static final int SHARE = 100;
     private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
@@ -34,6 +36,7 @@ public final class PassiveChecks implements Stage {
     private final PassiveCheckLimit suspicions = new PassiveCheckLimit();
     private final Worker worker;
     private volatile Map<String, ServerCounters> before = Map.of();
+    private int unmoved;
 
     /**
      * A watch; {@link #start()} begins the work.
@@ -60,6 +63,7 @@ public final class PassiveChecks implements Stage {
 
     private Duration turn() {
         long began = System.nanoTime();
+        Map<String, ServerCounters> earlier = before;
         try {
             look(began);
         } catch (IOException gone) {
@@ -67,7 +71,9 @@ public final class PassiveChecks implements Stage {
             before = Map.of();
         }
         long took = System.nanoTime() - began;
-        return Duration.ofNanos(Math.clamp(took * SHARE, SHORTEST_PAUSE, LONGEST_PAUSE));
+        unmoved = before.equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
+        return Duration.ofNanos(
+                Math.clamp(took * SHARE, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE));
     }
 
     private void look(long now) throws IOException {

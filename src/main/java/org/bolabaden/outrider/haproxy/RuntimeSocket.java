@@ -205,6 +205,8 @@ public final class RuntimeSocket {
             // 20,000 servers' statistics; beyond it is not HAProxy.
             private static final int LARGEST_ANSWER = 32 << 20;
             private static final int BYTES_PER_DEADLINE = 1 << 20;
+            // Most answers are short, and there are several a second.
+            private static final int FIRST_CHUNK = 4 << 10;
             private static final int CHUNK = 64 << 10;
 
             private static SocketAddress target(String text) {
@@ -248,7 +250,7 @@ public final class RuntimeSocket {
 
             private String converse(SelectionKey key, ByteBuffer out, long end) throws IOException {
                 SocketChannel channel = (SocketChannel) key.channel();
-                ByteBuffer in = ByteBuffer.allocate(CHUNK);
+                ByteBuffer in = ByteBuffer.allocate(FIRST_CHUNK);
                 ByteArrayOutputStream answer = new ByteArrayOutputStream();
                 while (answer.size() <= LARGEST_ANSWER) {
                     // A long table takes HAProxy its time, and a peer that only drips gains nothing by that.
@@ -267,7 +269,9 @@ public final class RuntimeSocket {
                             return answer.toString(StandardCharsets.UTF_8);
                         }
                         answer.write(in.array(), 0, in.position());
-                        in.clear();
+                        in = answer.size() > 4 * FIRST_CHUNK && in.capacity() < CHUNK
+                                ? ByteBuffer.allocate(CHUNK)
+                                : in.clear();
                     }
                 }
                 throw new IOException(name + " sent more than " + (LARGEST_ANSWER >> 20) + " MiB for one answer");

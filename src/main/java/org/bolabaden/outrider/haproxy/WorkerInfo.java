@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.haproxy;
 
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.bolabaden.outrider.observe.PrintableText;
 
 /**
@@ -12,27 +12,32 @@ import org.bolabaden.outrider.observe.PrintableText;
  * @param uptimeSeconds since the worker started
  */
 public record WorkerInfo(long pid, String version, long uptimeSeconds) {
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
     private static final int LONGEST_VERSION = 100;
 
     static WorkerInfo parse(String answer) throws UnreadableReplyException {
-        Map<String, String> values = new HashMap<>();
-        answer.lines().forEach(line -> {
-            int colon = line.indexOf(": ");
-            if (colon > 0) {
-                values.put(line.substring(0, colon), line.substring(colon + 2).strip());
-            }
-        });
-        long pid = number(values.getOrDefault("Pid", ""));
+        long pid = number(value(answer, "Pid").orElse(""));
         if (pid <= 0) {
             throw new UnreadableReplyException("'show info' with a Pid", answer);
         }
         return new WorkerInfo(
                 pid,
-                PrintableText.line(values.getOrDefault("Version", "unknown"), LONGEST_VERSION),
-                number(values.getOrDefault("Uptime_sec", "")));
+                PrintableText.line(value(answer, "Version").orElse("unknown"), LONGEST_VERSION),
+                number(value(answer, "Uptime_sec").orElse("")));
+    }
+
+    /** Three of some eighty lines are wanted, four times a second. */
+    private static Optional<String> value(String answer, String name) {
+        String start = name + ": ";
+        int at = answer.startsWith(start) ? 0 : answer.indexOf("\n" + start) + 1;
+        int end = answer.indexOf('\n', at);
+        return answer.startsWith(start, at)
+                ? Optional.of(answer.substring(at + start.length(), end < 0 ? answer.length() : end)
+                        .strip())
+                : Optional.empty();
     }
 
     private static long number(String text) {
-        return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
+        return NUMBER.matcher(text).matches() ? Long.parseLong(text) : 0;
     }
 }

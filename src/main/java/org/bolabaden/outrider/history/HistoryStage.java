@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -41,6 +42,8 @@ public final class HistoryStage implements Stage {
     private static final int MOST_UNWRITTEN = 5_000;
     private static final int BACKENDS_PER_INTERVAL = 500;
     private static final int MOST_INTERVALS = 15;
+    // While all is well and no event comes, a look finds nothing new.
+    private static final int RESTING_INTERVALS = 4;
     private static final String OPEN = "open.json";
 
     private final Path directory;
@@ -61,6 +64,11 @@ public final class HistoryStage implements Stage {
     private StillOpen written;
     private Instant uptimeWritten;
     private boolean begun;
+    // Of the worker.
+    private Optional<Sample> well = Optional.empty();
+    private Optional<Instant> rested = Optional.empty();
+    private final AtomicInteger quietTurns = new AtomicInteger();
+
     private volatile Map<String, Condition> services = Map.of();
 
     /**
@@ -93,6 +101,7 @@ public final class HistoryStage implements Stage {
         uptimeWritten = clock.instant();
         down = new ConcurrentHashMap<>(written.down());
         open = new OpenIncidents(written.incidents(), written.seen(), clock.instant());
+        log.witness(event -> quietTurns.set(0));
         worker = new Worker(
                 "history",
                 BETWEEN_WRITES,
@@ -115,8 +124,15 @@ public final class HistoryStage implements Stage {
             // The first checks go first.
             return INTERVAL.dividedBy(2);
         }
+        int quiet = quietTurns.incrementAndGet();
+        if (well.isPresent() && quiet > RESTING_INTERVALS && quiet % RESTING_INTERVALS != 0) {
+            rested = Optional.of(clock.instant());
+            return INTERVAL;
+        }
+        Sample sample = look();
+        well = Optional.of(sample).filter(seen -> seen.overview().causes().isEmpty());
         // A look costs as there are backends, and shall stay a small part of what their checks cost.
-        return INTERVAL.multipliedBy(Math.clamp(look().backends() / BACKENDS_PER_INTERVAL, 1, MOST_INTERVALS));
+        return INTERVAL.multipliedBy(Math.clamp(sample.backends() / BACKENDS_PER_INTERVAL, 1, MOST_INTERVALS));
     }
 
     /** Of a process that died while it wrote: most of these files are not written again for a long time, or never. */
@@ -134,6 +150,7 @@ public final class HistoryStage implements Stage {
     Sample look() {
         writing.lock();
         try {
+            countRest();
             Sample sample = samples.get();
             Instant now = clock.instant();
             take(sample, now);
@@ -146,6 +163,13 @@ public final class HistoryStage implements Stage {
         } finally {
             writing.unlock();
         }
+    }
+
+    /** A fault that the next look finds did not begin during the turns without a look. */
+    private void countRest() {
+        rested.filter(until -> !uptimes.isAnotherDay(until))
+                .ifPresent(until -> well.ifPresent(sample -> uptimes.count(sample.overview(), sample.micros(), until)));
+        rested = Optional.empty();
     }
 
     private synchronized void take(Sample sample, Instant now) {

@@ -98,7 +98,7 @@ public final class HostResolver {
         SocketAddress server = request.getServer();
         String host = server == null ? request.getHost() : server.host();
         int port = server == null ? request.getPort() : server.port();
-        return of(host.replaceAll("^\\[|\\]$", ""))
+        return of(withoutBrackets(host))
                 .map(addresses -> request.setServer(
                         SocketAddress.inetSocketAddress(new InetSocketAddress(addresses.getFirst(), port))));
     }
@@ -178,6 +178,11 @@ public final class HostResolver {
     private List<InetAddress> now(String host) {
         Future<List<InetAddress>> answer = of(host);
         return answer.succeeded() ? answer.result() : List.of();
+    }
+
+    /** The host of a URL as a resolver takes it. */
+    public static String withoutBrackets(String host) {
+        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     }
 
     /** The address as a URI has it, without brackets: without the interface of a link-local one, which no URI takes. */

@@ -33,6 +33,8 @@ public final class EventLog implements EventSink, AutoCloseable {
 
     private static final Duration TICK = Duration.ofSeconds(1);
 
+    private static final RecordedEvent WAKE_UP = new RecordedEvent(-1, Instant.EPOCH, Event.info("stopping"));
+
     private final InstantSource clock;
     private final EventJson json;
     private final PrintStream out;
@@ -149,8 +151,8 @@ public final class EventLog implements EventSink, AutoCloseable {
         Instant tickAt = Instant.MIN;
         try {
             while (!closed || !toWrite.isEmpty()) {
-                RecordedEvent next = toWrite.poll(200, TimeUnit.MILLISECONDS);
-                if (next != null) {
+                RecordedEvent next = toWrite.poll(TICK.toMillis(), TimeUnit.MILLISECONDS);
+                if (next != null && !next.equals(WAKE_UP)) {
                     write(next);
                     tellDropped();
                 }
@@ -203,6 +205,8 @@ public final class EventLog implements EventSink, AutoCloseable {
         }
         summaries.forEach(this::pass);
         closed = true;
+        // A full queue keeps the writer awake by itself.
+        var _ = toWrite.offer(WAKE_UP);
         try {
             writer.join(1_000);
         } catch (InterruptedException stopped) {

@@ -84,7 +84,7 @@ final class PeerClient implements AutoCloseable {
     Future<List<InetAddress>> addresses(URI url) {
         // As it is taken from there for the request: URI knows no host with an underscore.
         String host = new RequestOptions().setAbsoluteURI(url.toString()).getHost();
-        return names.of(host.replaceAll("^\\[|\\]$", ""));
+        return names.of(HostResolver.withoutBrackets(host));
     }
 
     private static Future<Answer> read(HttpClientResponse response) {

@@ -42,6 +42,7 @@ final class PeerPolling implements AutoCloseable {
     private final PeerLine line;
     private final NodeName peer;
     private final URI url;
+    private final String asked;
     private final NodeSettings.Peers how;
     private final PeerToken token;
     private final BooleanSupplier waiting;
@@ -80,6 +81,7 @@ final class PeerPolling implements AutoCloseable {
         this.line = line;
         this.peer = line.asked();
         this.url = line.url();
+        this.asked = url.toString().replaceFirst("/+$", "") + PATH;
         this.how = how;
         this.token = token;
         this.waiting = waiting;
@@ -103,7 +105,7 @@ final class PeerPolling implements AutoCloseable {
             if (patience.isPositive()) {
                 headers.put(PeerExchange.WAIT, Long.toString(patience.toMillis()));
             }
-            long asked = System.nanoTime();
+            long began = System.nanoTime();
             how.tokenFile()
                     .map(file -> vertx.executeBlocking(() -> token.read(file), false)
                             .compose(known -> new Talk(known, headers).begin()))
@@ -112,7 +114,7 @@ final class PeerPolling implements AutoCloseable {
                     .transform(heard -> vertx.executeBlocking(() -> told(heard.result(), heard.cause())))
                     .onComplete(told -> {
                         Outcome outcome = told.succeeded() ? told.result() : Outcome.FAILED;
-                        Duration pause = pace.pause(outcome, Duration.ofNanos(System.nanoTime() - asked));
+                        Duration pause = pace.pause(outcome, Duration.ofNanos(System.nanoTime() - began));
                         vertx.setTimer(Math.max(1, pause.toMillis()), again -> ask());
                     });
         }
@@ -125,7 +127,7 @@ final class PeerPolling implements AutoCloseable {
     }
 
     private Future<PeerClient.Answer> send(Map<String, String> headers) {
-        return client.get(url.toString().replaceFirst("/+$", "") + PATH, headers, this::beginAnew);
+        return client.get(asked, headers, this::beginAnew);
     }
 
     private void beginAnew() {
@@ -171,9 +173,12 @@ final class PeerPolling implements AutoCloseable {
             tag = answer.tag();
             Outcome outcome =
                     view.offers().equals(offers) && view.vouched().equals(vouched) ? Outcome.SAME : Outcome.NEWS;
-            offers = view.offers();
+            // Equal offers stay the same object, which is compared at no cost.
+            offers = view.offers().equals(offers) ? offers : view.offers();
             vouched = view.vouched();
-            answered(Optional.of(view.of(line.about())), byToken);
+            answered(
+                    Optional.of(view.of(line.about()).offering(offers, view.containers(), view.deadProxies())),
+                    byToken);
             return outcome;
         } catch (IllegalArgumentException foreign) {
             return fail(String.valueOf(foreign.getMessage()));
@@ -226,7 +231,9 @@ final class PeerPolling implements AutoCloseable {
             }
             return send(all)
                     .compose(answer -> isTrusted()
-                            .compose(trusted -> vertx.executeBlocking(() -> step(ask, answer, again, trusted), false))
+                            .compose(trusted -> answer.body().length() == 0
+                                    ? Future.succeededFuture(step(ask, answer, again, trusted))
+                                    : vertx.executeBlocking(() -> step(ask, answer, again, trusted), false))
                             .compose(step -> switch (step) {
                                 case Step.Again more -> ask(more.ask(), true);
                                 case Step.Taken taken -> taken(answer, taken.byToken());
@@ -234,7 +241,7 @@ final class PeerPolling implements AutoCloseable {
                             }));
         }
 
-        /** On a worker: whoever answers may send a lot to be looked through. */
+        /** On a worker unless the answer is empty: a peer may send a lot to be looked through. */
         private Step step(Ask ask, PeerClient.Answer answer, boolean again, boolean trusted) {
             Step step = handshake.after(ask, reply(answer), call, again, trusted);
             handshake = step.next();

@@ -130,6 +130,9 @@ public record ViewDifferences(Map<Topic, Since> open) {
                             + peer.node() + " version " + peer.registry() + " since " + peer.loaded());
             return;
         }
+        if (own.notUp().equals(peer.notUp())) {
+            return;
+        }
         Map<Topic, Set<String>> differing = new HashMap<>();
         for (Backend backend : backends) {
             if (!duties.observes(peer.node(), backend.id())) {

@@ -11,11 +11,11 @@ import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.stages.Stages;
 
 /**
- * Looks twice a second whether our own threads work, on a thread that does nothing else, and tells of each that stands still
+ * Looks once a second whether our own threads work, on a thread that does nothing else, and tells of each that stands still
  * and of its going on. What it finds decides over systemd's watchdog.
  */
 final class ThreadWatchdog implements AutoCloseable {
-    private static final Duration PACE = Duration.ofMillis(500);
+    private static final Duration PACE = Duration.ofSeconds(1);
     // A loop that is only busy answers within milliseconds, one that loads its classes on a busy machine within
     // seconds.
     private static final Duration LOOP = Duration.ofSeconds(5);

@@ -19,7 +19,7 @@ final class TraefikHttp {
     private static final long WHOLE_NANOS = Duration.ofSeconds(5).toNanos();
     // Some 150,000 lines: more than a thousand services with all their codes and methods.
     private static final int MOST = 32 << 20;
-    private static final int CHUNK = 16_384;
+    private static final int CHUNK = 4_096;
 
     private TraefikHttp() {}
 

@@ -35,6 +35,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     // Outlier detection needs them this often. A large page is read more rarely, so that reading takes a hundredth of
     // the time.
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration WITHOUT_VISITORS = Duration.ofSeconds(4);
     private static final int SHARE = 100;
     private static final long OLDEST = 3 * INTERVAL.toNanos();
     // At the start it may come up after us.
@@ -79,6 +80,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
 
     private Duration turn() {
         long began = System.nanoTime();
+        Optional<Map<String, ResponseCounts>> before = responses();
         try {
             look();
         } catch (RuntimeException | Error bug) {
@@ -86,9 +88,10 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
         }
         long took = System.nanoTime() - began;
         quickest = Math.min(took, quickest + quickest / 8);
+        Duration shortest = responses().equals(before) ? WITHOUT_VISITORS : SHORTEST_PAUSE;
         return last == null
                 ? INTERVAL
-                : Duration.ofNanos(Math.clamp(quickest * SHARE, SHORTEST_PAUSE.toNanos(), INTERVAL.toNanos()));
+                : Duration.ofNanos(Math.clamp(quickest * SHARE, shortest.toNanos(), INTERVAL.toNanos()));
     }
 
     /** Has them read now, unless the last reading failed. Never blocks. */

@@ -23,13 +23,13 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 /**
  * Follows the Traefik on this node on a thread of its own, and hands what it reads to the planner and to discovery.
  *
- * <p>Without discovery it reads every five seconds. With discovery it asks for the counts four times a second and for the routers once a
+ * <p>Without discovery it reads every five seconds. With discovery it asks for the counts and for the routers in turn, each once a
  * second. It reads everything when one of these has changed, and every ten seconds.
  */
 public final class TraefikPoller implements Stage {
     private static final Duration SLOW = Duration.ofSeconds(5);
     private static final Duration PACE = Duration.ofSeconds(1);
-    private static final Duration BETWEEN_COUNTS = Duration.ofMillis(250);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
     private static final Duration BETWEEN_READS = Duration.ofSeconds(10);
     // Several lists of some pages, each with its own deadline.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
@@ -145,8 +145,8 @@ public final class TraefikPoller implements Stage {
 
     private Duration fastTurn(Configuration now) {
         long began = System.nanoTime();
-        boolean due = began - paced >= PACE.toNanos();
-        if (reader.hasOtherCounts() || reader.isPending() || (due && mayHaveChanged(now, began))) {
+        boolean due = began - paced > BETWEEN_LOOKS.toNanos() * 3 / 2;
+        if (reader.isPending() || (due ? mayHaveChanged(now, began) : reader.hasOtherCounts())) {
             read = began;
             readBy = Optional.of(now);
             readAndPublish(now);
@@ -155,7 +155,7 @@ public final class TraefikPoller implements Stage {
             paced = began;
             reader.api().ifPresent(asker);
         }
-        Duration left = BETWEEN_COUNTS.minusNanos(System.nanoTime() - began);
+        Duration left = BETWEEN_LOOKS.minusNanos(System.nanoTime() - began);
         return left.isNegative() ? Duration.ZERO : left;
     }
 

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HopNames;
 import org.bolabaden.outrider.registry.Hops;
@@ -19,6 +20,7 @@ public final class Knock {
     private static final int CONNECT_MILLIS = 1_000;
     private static final int ANSWER_MILLIS = 3_000;
     private static final int STATUS_LINE = "HTTP/1.1 204".length();
+    private static final Pattern STATUS = Pattern.compile("HTTP/1[.][01] [0-9]{3}");
     private static final int TLS_ALERT = 21;
     private static final int TLS_HANDSHAKE = 22;
 
@@ -64,7 +66,7 @@ public final class Knock {
                 + "\r\nConnection: close\r\n\r\n";
         return exchange(listener, request.getBytes(StandardCharsets.US_ASCII))
                 .map(bytes -> new String(bytes, StandardCharsets.US_ASCII))
-                .filter(line -> line.matches("HTTP/1[.][01] [0-9]{3}"))
+                .filter(line -> STATUS.matcher(line).matches())
                 .map(line -> Integer.parseInt(line.substring(line.indexOf(' ') + 1)))
                 .orElse(0);
     }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.registry.yaml.SourceFile;
 /**
  * What tells one state of a path from another, without reading more than needed.
  *
- * @param state the real path, identity, modification time and size of a file; the real path and names of a directory
+ * @param state the identity, modification time and size of a file; the identity and names of a directory
  * @param recent a hash of the content of a file that was modified just before: two writes within one tick of the
  *     filesystem's clock (4 ms on ext4) may leave time and size equal; 0 for an older file
  */
@@ -25,8 +25,9 @@ record FileStamp(List<Object> state, int recent) {
     /** The present state; a path that cannot be looked at counts as missing. */
     static FileStamp of(Path path) {
         try {
-            Path real = path.toRealPath();
-            BasicFileAttributes attributes = Files.readAttributes(real, BasicFileAttributes.class);
+            BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+            // The identity tells where links lead, in one call; the real path takes one for each of its parts.
+            Path real = attributes.fileKey() == null ? path.toRealPath() : path;
             return attributes.isDirectory() ? ofDirectory(real, attributes) : ofFile(real, attributes);
         } catch (IOException gone) {
             return MISSING;
