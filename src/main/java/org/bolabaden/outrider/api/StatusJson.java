@@ -13,6 +13,7 @@ import org.bolabaden.outrider.haproxy.ActualState;
 import org.bolabaden.outrider.health.Isolation;
 import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.observe.Version;
+import org.bolabaden.outrider.overview.Condition;
 import org.bolabaden.outrider.peers.Peer;
 import org.bolabaden.outrider.render.OutputStatus;
 import org.bolabaden.outrider.stages.Stages;
@@ -26,7 +27,7 @@ public final class StatusJson {
      * This sidecar at a glance.
      *
      * @param status {@code ok}, or {@code degraded}: a proxy does not answer, files are broken, an
-     *     output is not live, a service has no backend or is in panic, the node seems cut off, its public records are not as
+     *     output is not live, a service has no backend, fails its visitors or is in panic, the node seems cut off, its public records are not as
      *     they should be
      * @param peers the sidecars of the other nodes, and how many answer; absent: there is none
      * @param isolation why the node seems cut off from all others; absent: it does not
@@ -112,7 +113,10 @@ public final class StatusJson {
                 .toList();
         Collection<Peer> peers = stages.peers().fleet().members();
         HaproxyStatus haproxy = haproxy(stages);
-        boolean ok = services.stream()
+        boolean outage =
+                stages.noted().causes(Instant.now()).stream().anyMatch(cause -> cause.condition() == Condition.DOWN);
+        boolean ok = !outage
+                && services.stream()
                         .filter(service -> service.backends().isEmpty()
                                 || !service.backends().stream().allMatch(StatusJson::isAbsent))
                         .allMatch(service ->

@@ -26,6 +26,7 @@ import org.bolabaden.outrider.registry.NodeSettings.Template;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.load.ConfigurationWarnings;
+import org.bolabaden.outrider.registry.load.ListenAdvice;
 import org.bolabaden.outrider.registry.load.NodeAdvice;
 import org.bolabaden.outrider.registry.load.SecretPaths;
 import org.bolabaden.outrider.registry.running.RegistryHistory;
@@ -70,6 +71,9 @@ final class LintCommand extends JsonCommand {
         List<ConfigurationError> errors = new ArrayList<>(files.lint(read::add));
         if (errors.isEmpty()) {
             errors.addAll(outputs(where, files, read.stream().findFirst()));
+            for (Registry registry : read) {
+                errors.addAll(unreachable(where, files.settings(), registry));
+            }
         }
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
         errors.forEach(error -> rows.addObject()
@@ -84,6 +88,23 @@ final class LintCommand extends JsonCommand {
             }
         });
         return errors.isEmpty() ? FINE : BAD_USAGE;
+    }
+
+    /**
+     * With discovery it is a mistake that peers cannot ask this node, since no other node would serve its containers. Without, only drains
+     * are lost. {@code outrider run} starts either way.
+     */
+    private List<ConfigurationError> unreachable(Path where, NodeSettings settings, Registry registry) {
+        // A single services.yaml says nothing of a node's settings.
+        List<String> lines = ListenAdvice.of(settings, registry).filter(any -> Files.isDirectory(where)).stream()
+                .toList();
+        if (settings.discovery().isEmpty()) {
+            warn(lines);
+            return List.of();
+        }
+        return lines.stream()
+                .map(line -> new ConfigurationError(where.resolve("watcher.yaml"), 1, 1, line))
+                .toList();
     }
 
     /** What is wrong with the files that would be rendered, as far as this machine can tell. */

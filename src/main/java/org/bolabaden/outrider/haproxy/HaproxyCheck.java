@@ -1,6 +1,9 @@
 package org.bolabaden.outrider.haproxy;
 
+import java.time.Instant;
 import java.util.List;
+import org.bolabaden.outrider.overview.Cause;
+import org.bolabaden.outrider.overview.CauseSource;
 import org.bolabaden.outrider.render.Candidate;
 import org.bolabaden.outrider.render.OutputCheck;
 import org.bolabaden.outrider.render.PreviousOutput;
@@ -12,7 +15,13 @@ import org.bolabaden.outrider.render.TemplateModel;
  * @param judges the first that has something to say is the last: what is no configuration is not worth binding
  * @param surroundings what our templates take from where they are rendered
  */
-public record HaproxyCheck(List<OutputCheck> judges, RenderingContext surroundings) implements OutputCheck {
+public record HaproxyCheck(List<OutputCheck> judges, RenderingContext surroundings)
+        implements OutputCheck, CauseSource {
+    @Override
+    public List<Cause> causes(Instant now) {
+        return surroundings.causes(now);
+    }
+
     @Override
     public List<String> problems(List<Candidate> candidates) {
         return judges.stream()

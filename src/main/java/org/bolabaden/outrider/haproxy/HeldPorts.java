@@ -1,11 +1,14 @@
 package org.bolabaden.outrider.haproxy;
 
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.render.HaproxyModel;
 import org.bolabaden.outrider.render.PreviousOutput;
 import org.bolabaden.outrider.render.ServiceModel;
@@ -20,7 +23,8 @@ final class HeldPorts {
 
     private final HaproxyNetwork network;
     private final EventSink events;
-    private Map<String, String> told = Map.of();
+    // The ports that are held, by their services.
+    private volatile Map<String, Integer> told = Map.of();
 
     HeldPorts(HaproxyNetwork network, EventSink events) {
         this.network = network;
@@ -61,13 +65,35 @@ final class HeldPorts {
     }
 
     private void tell(TemplateModel model, Map<String, String> held) {
+        Map<String, Integer> ports = new TreeMap<>();
         model.tcp().stream()
-                .filter(service -> held.containsKey(service.name()) && !told.containsKey(service.name()))
-                .forEach(service -> events.emit(Event.warn("port_not_bound")
-                        .service(service.name())
-                        .reason("port " + service.port()
-                                + " is held by another program on this node; stop that, or give the"
-                                + " service another port; the other services are served")));
-        told = Map.copyOf(held);
+                .filter(service -> held.containsKey(service.name()))
+                .forEach(service -> ports.put(service.name(), service.port()));
+        ports.forEach((service, port) -> {
+            if (!told.containsKey(service)) {
+                events.emit(Event.warn("port_not_bound")
+                        .service(service)
+                        .reason(why(port)
+                                + "; stop that, or give the service another port; the other services are served"));
+            }
+        });
+        told = ports;
+    }
+
+    private static String why(int port) {
+        return "port " + port + " is held by another program on this node";
+    }
+
+    /** A cause for each service that the last rendering left out. Any thread may ask. */
+    List<Cause> causes(Instant now) {
+        return told.entrySet().stream()
+                .map(held -> Cause.ofService(
+                        "held_port",
+                        held.getKey(),
+                        held.getKey() + " is not served on this node",
+                        why(held.getValue()),
+                        "Stop that program and run 'outrider render', or give the service another port.",
+                        now))
+                .toList();
     }
 }

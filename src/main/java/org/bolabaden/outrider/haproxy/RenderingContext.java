@@ -3,6 +3,7 @@ package org.bolabaden.outrider.haproxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.render.HaproxyModel;
 import org.bolabaden.outrider.render.Ipv6Model;
 import org.bolabaden.outrider.render.PreviousOutput;
@@ -49,6 +51,11 @@ public final class RenderingContext {
         TemplateModel found = TemplateModel.complete(
                 model, ipv6(model, earlier), KeptSettings.of(earlier, model.haproxy(), StandardUser.of(earlier)));
         return held.leftOut(found, earlier);
+    }
+
+    /** The services that were left out because another program holds their port. */
+    List<Cause> causes(Instant now) {
+        return held.causes(now);
     }
 
     private Ipv6Model ipv6(TemplateModel model, PreviousOutput earlier) {

@@ -26,6 +26,9 @@ public record Facts(
 
     public static final String TRAEFIK = "Traefik";
 
+    /** Stands in why a node does not answer, if an Outrider answers there that calls itself otherwise. */
+    public static final String OTHER_NAME = "it is the sidecar of ";
+
     /** Whether a node's Outrider answers. */
     public enum Contact {
         ANSWERS,
@@ -96,6 +99,7 @@ public record Facts(
      * @param serving whether it gets new sessions
      * @param silent whether not even its host answers
      * @param planned whether it is drained or in a maintenance window
+     * @param fault why its checks fail, if that is no fault of the backend
      */
     public record OfBackend(
             String name,
@@ -105,7 +109,26 @@ public record Facts(
             boolean silent,
             boolean planned,
             Instant since,
-            String why) {
+            String why,
+            Optional<CheckFault> fault) {
+
+        /** One whose failures, if any, are its own. */
+        public OfBackend(
+                String name,
+                String node,
+                Verdict.Status status,
+                boolean serving,
+                boolean silent,
+                boolean planned,
+                Instant since,
+                String why) {
+            this(name, node, status, serving, silent, planned, since, why, Optional.empty());
+        }
+
+        boolean hasCheckFault() {
+            return fault.isPresent() && isDown() && !planned;
+        }
+
         boolean isDown() {
             return status == Verdict.Status.DOWN;
         }

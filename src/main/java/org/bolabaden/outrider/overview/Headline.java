@@ -19,7 +19,7 @@ record Headline(Condition condition, String text) {
         }
         List<String> down = named(services, Condition.DOWN);
         if (!down.isEmpty()) {
-            return new Headline(Condition.DOWN, are(words, down) + " down");
+            return new Headline(Condition.DOWN, are(words, down) + " down" + because(causes, down));
         }
         Optional<Cause> worst = causes.stream().findFirst();
         if (worst.filter(cause -> cause.condition() == Condition.DOWN).isPresent()) {
@@ -37,6 +37,16 @@ record Headline(Condition condition, String text) {
                         + (troubles > 1
                                 ? troubles + " things need a look"
                                 : worst.get().title()));
+    }
+
+    /** A certificate or a name that takes all of them down is named at once, or the reader would look at the containers. */
+    private static String because(List<Cause> causes, List<String> down) {
+        return causes.stream()
+                .filter(cause -> cause.kind().equals(CheckFaultCauses.KIND)
+                        && cause.down().size() == down.size())
+                .findFirst()
+                .map(cause -> ", because " + cause.title())
+                .orElse("");
     }
 
     private static Headline served(OverviewWords words, Map<String, Condition> services, boolean trouble) {

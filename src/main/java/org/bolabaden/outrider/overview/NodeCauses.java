@@ -81,7 +81,10 @@ final class NodeCauses {
         boolean allDown =
                 own.stream().allMatch(OfBackend::isDown) && own.stream().anyMatch(OfBackend::isTrouble);
         // One backend alone says nothing of its host.
-        if (allDown && (own.size() > 1 || node.contact() == Contact.SILENT)) {
+        boolean hostFailed = allDown
+                && own.stream().noneMatch(OfBackend::hasCheckFault)
+                && (own.size() > 1 || node.contact() == Contact.SILENT);
+        if (hostFailed) {
             failed.add(node.name());
             causes.add(failure(node, own));
             return Condition.DOWN;
@@ -158,6 +161,19 @@ final class NodeCauses {
 
     private Cause silent(OfNode node) {
         String name = words.node(node.name());
+        if (node.why().contains(Facts.OTHER_NAME)) {
+            return new Cause(
+                    "sidecar",
+                    node.name(),
+                    Condition.TROUBLE,
+                    "the machine at " + name + "'s address has another node's name",
+                    "two machines may be called the same",
+                    node.why(),
+                    "Correct 'node:' in watcher.yaml there, or the address that this node has for " + name + ".",
+                    node.since(),
+                    Cause.About.ofNode(node.name()),
+                    List.of());
+        }
         return new Cause(
                 "sidecar",
                 node.name(),

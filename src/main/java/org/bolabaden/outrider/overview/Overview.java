@@ -28,7 +28,11 @@ public record Overview(
         OverviewWords words = new OverviewWords(facts);
         ServiceCauses services = new ServiceCauses(facts, words);
         NodeCauses nodes = new NodeCauses(facts, words, services);
-        List<Cause> causes = Stream.of(nodes.causes(), facts.noted(), services.causes(nodes.failed()))
+        List<Cause> causes = Stream.of(
+                        nodes.causes(),
+                        CheckFaultCauses.of(facts, words, services),
+                        facts.noted(),
+                        services.causes(nodes.failed()))
                 .flatMap(List::stream)
                 .sorted(WORST_FIRST)
                 .toList();

@@ -69,20 +69,23 @@ final class ServiceCauses {
         List<Cause> causes = new ArrayList<>();
         for (OfService service : facts.services()) {
             List<OfBackend> troubles = service.backends().stream()
-                    .filter(backend -> backend.isTrouble()
-                            && !failed.contains(backend.node())
-                            && !facts.isOutOfSight(backend.node()))
+                    .filter(backend ->
+                            backend.isTrouble() && !isExplained(backend, failed) && !facts.isOutOfSight(backend.node()))
                     .toList();
             if (!isDown(service.name()) || service.deadProxy().isPresent()) {
                 service.panic().ifPresent(why -> causes.add(panic(service, why)));
                 troubles.forEach(backend -> causes.add(ofBackend(service, backend)));
             } else if (service.dependsOn().stream().noneMatch(this::isDown)
                     && (!troubles.isEmpty()
-                            || service.backends().stream().noneMatch(backend -> failed.contains(backend.node())))) {
+                            || service.backends().stream().noneMatch(backend -> isExplained(backend, failed)))) {
                 causes.add(down(service));
             }
         }
         return causes;
+    }
+
+    private static boolean isExplained(OfBackend backend, Set<String> failed) {
+        return failed.contains(backend.node()) || backend.hasCheckFault();
     }
 
     private Cause down(OfService service) {

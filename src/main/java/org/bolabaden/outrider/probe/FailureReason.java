@@ -85,7 +85,7 @@ public record FailureReason(Kind kind, String detail) {
     }
 
     /** Whether a file of this machine could not be read: a password, a certificate. */
-    boolean isOfOwnFile() {
+    public boolean isOfOwnFile() {
         return detail.endsWith("_unreadable");
     }
 

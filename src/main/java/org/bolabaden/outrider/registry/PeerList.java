@@ -6,7 +6,8 @@ import java.util.Map;
 
 /** Who the peers are: those that the settings name, or the other nodes of the registry. Pure. */
 public final class PeerList {
-    private static final int PORT = 9180;
+    /** Where a node is asked that {@code peers.list} does not name. */
+    public static final int PORT = 9180;
 
     private PeerList() {}
 

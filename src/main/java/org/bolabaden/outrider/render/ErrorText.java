@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What went wrong, in one bounded line that stays the same while the fault does. */
 final class ErrorText {
+    static final String NOT_WRITTEN = ": cannot be written: ";
+
     private static final int MOST_PROBLEMS = 10;
     private static final int LONGEST_PROBLEM = 300;
 
@@ -41,7 +43,7 @@ final class ErrorText {
                     case AccessDeniedException denied -> "let this user write the file and its directory";
                     default -> remedy(words);
                 };
-        return output + ": cannot be written: " + words + (remedy.isEmpty() ? "" : "; " + remedy);
+        return output + NOT_WRITTEN + words + (remedy.isEmpty() ? "" : "; " + remedy);
     }
 
     private static String remedy(String words) {

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.render;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,8 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
 import org.bolabaden.outrider.observe.Worker;
+import org.bolabaden.outrider.overview.Cause;
+import org.bolabaden.outrider.overview.CauseSource;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.registry.NodeSettings;
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * and reloads. Level-triggered: only the latest plan counts, and files are compared every few seconds even when nothing
  * changed. {@link RenderSchedule} says when.
  */
-public final class OutputStage implements Stage {
+public final class OutputStage implements Stage, CauseSource {
     // Users' commands have half a minute each, and so has the proof of a reload.
     private static final Duration LONGEST_ROUND = Duration.ofMinutes(5);
     private static final Duration FOR_THE_ROUND = Duration.ofSeconds(3);
@@ -221,5 +224,10 @@ public final class OutputStage implements Stage {
         outputs.close();
         // Never interrupted: it could then not put back what a proxy refuses.
         worker.stop(WITHOUT_COMMANDS);
+    }
+
+    @Override
+    public List<Cause> causes(Instant now) {
+        return outputs.causes(now);
     }
 }

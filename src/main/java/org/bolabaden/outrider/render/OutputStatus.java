@@ -14,6 +14,12 @@ import org.bolabaden.outrider.registry.NodeSettings.Template;
  * @param since when this state began
  */
 public record OutputStatus(Template template, State state, Optional<String> reason, Instant since) {
+    /** Returns true if it has failed because the disk or the directory refused the file. */
+    public boolean isUnwritable() {
+        return state == State.FAILED
+                && reason.filter(why -> why.contains(ErrorText.NOT_WRITTEN)).isPresent();
+    }
+
     /** What an operator wants to know of an output. */
     public enum State implements Worded {
         /** The file is as rendered, and its proxy has it, or will have it when it starts. */

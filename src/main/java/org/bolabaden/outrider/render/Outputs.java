@@ -3,6 +3,7 @@ package org.bolabaden.outrider.render;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,8 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.overview.Cause;
+import org.bolabaden.outrider.overview.CauseSource;
 import org.bolabaden.outrider.process.Commands;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
@@ -34,6 +38,7 @@ public final class Outputs implements AutoCloseable {
     private final OutputBackoff retries = new OutputBackoff();
     private final OutputEvents reports;
     private final CandidateChecks checking;
+    private final List<CauseSource> noting;
     private volatile List<Template> inHand = List.of();
     private final ModelCompletion completing;
     private final DryRun previewing;
@@ -95,6 +100,9 @@ public final class Outputs implements AutoCloseable {
         this.exposed = new ExposedOutputs(events);
         this.commands = commands;
         this.checking = new CandidateChecks(checks);
+        this.noting = checks.values().stream()
+                .flatMap(check -> check instanceof CauseSource source ? Stream.of(source) : Stream.empty())
+                .toList();
         ValidateCommand validation = new ValidateCommand(commands, limit);
         this.completing = new ModelCompletion(store, checking);
         this.previewing = new DryRun(renderer, store, completing, checking, validation);
@@ -288,5 +296,10 @@ public final class Outputs implements AutoCloseable {
 
     private void finish(OutputResult finish) {
         reports.finish(finish, clock.instant());
+    }
+
+    /** What the proxies' checks had to leave out of the files. Any thread may ask. */
+    List<Cause> causes(Instant now) {
+        return noting.stream().flatMap(source -> source.causes(now).stream()).toList();
     }
 }

@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.stages;
 
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +9,9 @@ import org.bolabaden.outrider.discovery.NodeHop;
 import org.bolabaden.outrider.distribution.DistributionStatus;
 import org.bolabaden.outrider.dns.DnsStatus;
 import org.bolabaden.outrider.overview.Cause;
-import org.bolabaden.outrider.render.OutputStatus;
+import org.bolabaden.outrider.registry.Service;
+import org.bolabaden.outrider.registry.load.ListenAdvice;
+import org.bolabaden.outrider.registry.load.OwnPortWarning;
 
 /** What is wrong with this node's files and with the services outside, each with its next step. */
 final class ConfigurationCauses {
@@ -52,21 +53,25 @@ final class ConfigurationCauses {
                 stages.records().status().flatMap(DnsStatus::complaint),
                 "the public DNS records are not right",
                 "'outrider dns plan' shows what differs.");
+        stages.discovery()
+                .status()
+                .fault()
+                .filter(any -> stages.traefik().silence().isEmpty())
+                .ifPresent(fault -> found.causes.add(OutputCauses.ofDiscovery(fault, now)));
         found.add(
-                "discovery",
-                stages.discovery()
-                        .status()
-                        .fault()
-                        .filter(any -> stages.traefik().silence().isEmpty()),
-                "new containers are not found",
-                "Switch Traefik's API on, or correct discovery.traefik in watcher.yaml.");
+                "listen",
+                ListenAdvice.of(stages.settings(), stages.services())
+                        .filter(any -> stages.settings().discovery().isPresent()),
+                "the other nodes cannot reach this node's Outrider",
+                "Set api.listen in watcher.yaml, and restart Outrider.");
         found.add(stages.discovery().status());
         found.add(
                 "stuck",
                 stages.faults().keySet().stream().reduce((one, other) -> one + ", " + other),
                 "a part of Outrider hangs",
                 "Restart Outrider. The proxies go on meanwhile.");
-        stages.outputs().statuses().forEach(found::add);
+        stages.outputs().statuses().forEach(output -> OutputCauses.of(output).ifPresent(found.causes::add));
+        stages.services().services().values().forEach(found::addOwnPort);
         return found.causes;
     }
 
@@ -97,17 +102,16 @@ final class ConfigurationCauses {
                 "Set up the PROXY hop, or name the middleware under discovery.harmless: 'outrider lint' has the lines.");
     }
 
-    private void add(OutputStatus output) {
-        if (output.state() != OutputStatus.State.LIVE && output.state() != OutputStatus.State.CHECKING) {
-            Path file = output.template().output();
-            causes.add(Cause.ofConfiguration(
-                    "output",
-                    file.toString(),
-                    file.getFileName() + " is not up to date",
-                    file + " is " + output.state().word() + ": "
-                            + output.reason().orElse(""),
-                    "'outrider render --diff' shows what is missing.",
-                    output.since()));
-        }
+    /** For other services it may be just what is wanted. Here clients write to a replica as soon as the primary moves. */
+    private void addOwnPort(Service service) {
+        OwnPortWarning.of(service)
+                .filter(any -> service.primary().isPresent())
+                .ifPresent(why -> causes.add(Cause.ofService(
+                        "own_port",
+                        service.name().value(),
+                        service.name() + " has no failover on this node",
+                        why,
+                        "Let the local server and HAProxy listen at different addresses or ports.",
+                        now)));
     }
 }

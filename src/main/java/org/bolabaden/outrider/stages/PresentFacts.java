@@ -206,6 +206,11 @@ final class PresentFacts {
                                 .isPresent(),
                 planned.reason(backend).isPresent(),
                 out.isPresent() ? now : stages.history().since(backend.id(), verdict),
-                out.map(Proxies.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()));
+                out.map(Proxies.Out::reason).orElse(verdict.up() ? server.reason() : verdict.reason()),
+                verdict.evidence()
+                        .lastFailure()
+                        .filter(any -> out.isEmpty())
+                        .flatMap(why ->
+                                CheckFaults.of(why, stages.services().nodes().containsKey(backend.node()))));
     }
 }

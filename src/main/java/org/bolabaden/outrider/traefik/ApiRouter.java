@@ -59,7 +59,11 @@ final class ApiRouter {
         Written next =
                 new Written(file, ApiRouterFile.text(key, sources, entryPoints, unlogged), attempt > 0 || isOpen(file));
         if (!last.equals(Optional.of(next)) || !Files.exists(file)) {
-            write(file, rendered, next.text(), next.open());
+            try {
+                write(file, rendered, next.text(), next.open());
+            } catch (IOException refused) {
+                throw new IOException(RunningTraefik.ROUTER_NOT_WRITTEN + " in " + file.getParent(), refused);
+            }
             last = Optional.of(next);
         }
     }

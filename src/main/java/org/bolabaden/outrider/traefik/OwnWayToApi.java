@@ -135,7 +135,7 @@ final class OwnWayToApi {
 
     private static String explain(List<Integer> statuses, IntFunction<String> refused) {
         if (statuses.contains(ApiRouterFile.API_OFF)) {
-            return "Traefik's API is switched off, expected 'api: {}' in its settings";
+            return RunningTraefik.API_OFF + ", expected 'api: {}' in its settings";
         }
         return statuses.contains(ApiRouterFile.NOT_LOCAL)
                 ? "Traefik sees Outrider come from an address that is not this machine's"

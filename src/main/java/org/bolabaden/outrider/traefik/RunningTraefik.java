@@ -31,6 +31,12 @@ import org.jspecify.annotations.Nullable;
  * Rendering waits for Traefik only at the start.
  */
 public final class RunningTraefik implements TraefikBeside {
+    /** Stands in why the API cannot be read, if Traefik has none. */
+    public static final String API_OFF = "Traefik's API is switched off";
+
+    /** Stands there if Outrider's own router to the API cannot be put into Traefik's directory. */
+    public static final String ROUTER_NOT_WRITTEN = ApiRouterFile.NAME + " cannot be written";
+
     // Without this wait the first file would be written as if Traefik had no other routers.
     private static final Duration FIRST_READ = Duration.ofSeconds(3);
     // Traefik takes some seconds to load Outrider's own router to its API.

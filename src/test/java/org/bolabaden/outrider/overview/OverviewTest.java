@@ -20,6 +20,19 @@ class OverviewTest {
         return new Facts.OfBackend(node + ":80", node, status, status == Status.UP, false, false, NOW, "refused");
     }
 
+    private static Facts.OfBackend untrusted(String node) {
+        return new Facts.OfBackend(
+                node + ":443",
+                node,
+                Status.DOWN,
+                false,
+                false,
+                false,
+                NOW,
+                "tls:untrusted",
+                Optional.of(CheckFault.UNTRUSTED_CERTIFICATE));
+    }
+
     private static Facts.OfService site(String name, Facts.OfBackend... backends) {
         return new Facts.OfService(name, true, List.of(backends), List.of(), Optional.empty(), Optional.empty());
     }
@@ -63,6 +76,22 @@ class OverviewTest {
     }
 
     @Test
+    void aCertificateIsOneCauseBesideWhatElseIsWrongOnItsNode() {
+        Overview overview = of(
+                Contact.ANSWERS,
+                site("www", untrusted("b")),
+                site("wiki", untrusted("b")),
+                site("shop", on("b", Status.DOWN)));
+
+        assertThat(overview.headline()).isEqualTo("3 sites are down");
+        assertThat(overview.causes())
+                .extracting(Cause::sentence)
+                .containsExactly(
+                        "the certificate of b is not trusted here: 2 backends, 2 sites affected",
+                        "shop is down: no healthy backend");
+    }
+
+    @Test
     void whatDependsOnADeadServiceIsNoCauseOfItsOwn() {
         Overview overview = of(
                 Contact.ANSWERS,
@@ -98,7 +127,9 @@ class OverviewTest {
                             true,
                             Stream.of("a", "b")
                                     .filter(any -> random.nextInt(4) > 0)
-                                    .map(node -> on(node, statuses.get(random.nextInt(6))))
+                                    .map(node -> random.nextInt(8) == 0
+                                            ? untrusted(node)
+                                            : on(node, statuses.get(random.nextInt(6))))
                                     .toList(),
                             i > 0 && random.nextBoolean() ? List.of("s" + (i - 1)) : List.of(),
                             Optional.empty(),

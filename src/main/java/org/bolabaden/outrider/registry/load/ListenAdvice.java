@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.registry.load;
+
+import java.net.InetAddress;
+import java.util.Optional;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.Loopback;
+import org.bolabaden.outrider.registry.Node;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.PeerList;
+import org.bolabaden.outrider.registry.Registry;
+
+/** Tells that the other nodes ask this one where it does not listen. Pure. */
+public final class ListenAdvice {
+    private ListenAdvice() {}
+
+    /**
+     * Returns what is wrong and what to write; empty if the peers can reach this node, or if that cannot be told from its files: with
+     * {@code peers.list} a proxy or a tunnel may lead to any address, and with a store no peer asks.
+     */
+    public static Optional<String> of(NodeSettings settings, Registry registry) {
+        Node self = registry.nodes().get(registry.nameOf(settings.node()));
+        if (self == null
+                || settings.peers().store().isPresent()
+                || !settings.peers().list().isEmpty()
+                || PeerList.of(settings, registry).isEmpty()) {
+            return Optional.empty();
+        }
+        String address = self.address().orElse(self.name().value());
+        Endpoint listen = settings.api().listen();
+        if (!isLoopback(listen.host()) || isLoopback(address)) {
+            return Optional.empty();
+        }
+        Endpoint asked = new Endpoint(address, PeerList.PORT);
+        return Optional.of("api.listen: is " + listen + ", but the other nodes ask this one at " + asked
+                + ", so they learn nothing of its " + (settings.discovery().isPresent() ? "containers and " : "")
+                + "drains; expected api: {listen: \""
+                + (self.address().isPresent() ? asked : "ADDRESS:" + PeerList.PORT)
+                + "\"} with this node's private address");
+    }
+
+    private static boolean isLoopback(String host) {
+        return HostName.isAddress(host) ? InetAddress.ofLiteral(host).isLoopbackAddress() : Loopback.has(host);
+    }
+}

@@ -1,0 +1,30 @@
+package org.bolabaden.outrider.stages;
+
+import java.util.Optional;
+import org.bolabaden.outrider.overview.CheckFault;
+import org.bolabaden.outrider.probe.FailureReason;
+
+/** Tells which failed checks are no fault of a container. */
+final class CheckFaults {
+    private CheckFaults() {}
+
+    /**
+     * Returns empty if the backend itself has to be looked at.
+     *
+     * @param node whether the backend's host is a node; any other host may be a container, whose name goes when it stops
+     */
+    static Optional<CheckFault> of(FailureReason why, boolean node) {
+        if (why.isOfOwnFile()) {
+            return Optional.of(CheckFault.UNREADABLE_FILE);
+        }
+        if (why.kind().equals(FailureReason.Kind.DNS)) {
+            return Optional.of(CheckFault.UNRESOLVED_NAME).filter(any -> node && !why.isForbidden());
+        }
+        return switch (why.kind().equals(FailureReason.Kind.TLS) ? why.detail() : "") {
+            case "untrusted" -> Optional.of(CheckFault.UNTRUSTED_CERTIFICATE);
+            case "expired", "expires_soon", "not_yet_valid" -> Optional.of(CheckFault.OUTDATED_CERTIFICATE);
+            case "name_mismatch" -> Optional.of(CheckFault.OTHER_NAME_IN_CERTIFICATE);
+            default -> Optional.empty();
+        };
+    }
+}
