@@ -23,6 +23,7 @@
     <opentelemetry-proto.version>1.10.0-alpha</opentelemetry-proto.version>
     <openapi.version>4.3.5</openapi.version>
     <re2j.version>1.8</re2j.version>
+    <acme4j.version>4.0.0</acme4j.version>
     <jspecify.version>1.0.0</jspecify.version>
     <errorprone.version>2.48.0</errorprone.version>
     <nullaway.version>0.13.4</nullaway.version>
@@ -183,6 +184,12 @@
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
       <version>${re2j.version}</version>
+    </dependency>
+    <dependency>
+      <!-- Orders certificates. No code of ours leads to its Bouncy Castle, which so stays out of the native executable. -->
+      <groupId>org.shredzone.acme4j</groupId>
+      <artifactId>acme4j-client</artifactId>
+      <version>${acme4j.version}</version>
     </dependency>
     <dependency>
       <!-- For what the native executable alone does: LinkedCalls, ExecutablePages, YoungHeap. -->
@@ -526,9 +533,9 @@
         <!-- -Os: -O2 is a fifth faster with large registries, and 92 MB, where the image may have 80. The default policy of the
              collector makes every few collections a full one while the heap grows; this one gives those no more time than the
              young ones. The heap holds the largest registry beside a HAProxy; the young share is that of the start, then YoungHeap's.
-             The clients of Redis, of mail and of OTLP have buffers and a Random in static fields. The JDK's cache of names reads
-             how long it keeps them when its policy is initialised: Main says so, at run time. -->
-        <quarkus.native.additional-build-args>-Os,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:-UnlockExperimentalVMOptions,-R:MaxHeapSize=320m,-R:MaximumYoungGenerationSizePercent=3,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.redis.client,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.bolabaden.outrider.otlp</quarkus.native.additional-build-args>
+             The clients of Redis, of mail and of OTLP have buffers and a Random in static fields; jose4j asks which algorithms
+             there are. The JDK's cache of names reads how long it keeps them when its policy is initialised: Main says so, at run time. -->
+        <quarkus.native.additional-build-args>-Os,-H:+UnlockExperimentalVMOptions,-H:InitialCollectionPolicy=BySpaceAndTime,-H:-UnlockExperimentalVMOptions,-R:MaxHeapSize=320m,-R:MaximumYoungGenerationSizePercent=3,-R:+ExitOnOutOfMemoryError,--initialize-at-run-time=sun.net.InetAddressCachePolicy,--initialize-at-run-time=io.vertx.redis.client,--initialize-at-run-time=io.vertx.ext.mail,--initialize-at-run-time=io.opentelemetry,--initialize-at-run-time=org.jose4j,--initialize-at-run-time=org.bolabaden.outrider.otlp</quarkus.native.additional-build-args>
       </properties>
     </profile>
     <profile>

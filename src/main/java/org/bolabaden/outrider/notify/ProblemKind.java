@@ -78,6 +78,8 @@ record ProblemKind(String name, Scope scope, List<String> opens, List<String> cl
             new ProblemKind("edge", Scope.NODE, List.of("edge_unhealthy"), List.of("edge_healthy")),
             new ProblemKind(
                     "certificate", Scope.OUTPUT, List.of("certificate_trouble"), List.of("certificate_trouble_ended")),
+            new ProblemKind(
+                    "order", Scope.NODE, List.of("certificate_order_failed"), List.of("certificate_order_recovered")),
             RECEIVER);
 
     private static final Map<String, ProblemKind> BY_EVENT = byEvent();

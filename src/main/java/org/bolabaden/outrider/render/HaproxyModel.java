@@ -22,6 +22,7 @@ import java.util.Objects;
  * @param checksForwarded whether only {@code trustedProxies} may name a client's address in a header
  * @param trustedProxies their address ranges
  * @param moreCertificates the directory with the certificates of the fleet, if {@code certificate} is another one
+ * @param challenges where Outrider answers challenges of HTTP-01, if this node orders certificates
  */
 @RegisterForReflection
 public record HaproxyModel(
@@ -38,7 +39,8 @@ public record HaproxyModel(
         List<String> proxies,
         boolean checksForwarded,
         List<String> trustedProxies,
-        String moreCertificates)
+        String moreCertificates,
+        String challenges)
         implements ModelPart {
     // Nobody's by IANA, and below those that Linux gives to clients.
     private static final int OWN_PORT = 21_879;
@@ -59,7 +61,8 @@ public record HaproxyModel(
                 proxies,
                 checksForwarded,
                 trustedProxies,
-                moreCertificates);
+                moreCertificates,
+                challenges);
     }
 
     /** What plain HTTP binds, one {@code bind} each. */

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.registry.CertificatePlaces;
+import org.bolabaden.outrider.registry.CertificateSettings;
 import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HostName;
@@ -145,7 +146,10 @@ public final class TemplateModelBuilder {
                 haproxy.proxies(),
                 haproxy.trustedProxies().isPresent(),
                 haproxy.trustedProxies().orElse(List.of()),
-                haproxy.certificate().flatMap(own -> ofFleet).orElse(""));
+                haproxy.certificate().flatMap(own -> ofFleet).orElse(""),
+                CertificateSettings.challengeListener(settings)
+                        .map(Endpoint::toString)
+                        .orElse(""));
     }
 
     /** A stream gets the bare lines: whoever collects it adds the time and the container by himself. */

@@ -18,6 +18,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.certificates.CertificateStage;
+import org.bolabaden.outrider.certificates.order.AuthorityClock;
+import org.bolabaden.outrider.certificates.order.OrderStage;
 import org.bolabaden.outrider.discovery.DiscoveryStage;
 import org.bolabaden.outrider.distribution.DistributionStage;
 import org.bolabaden.outrider.dns.update.PublicRecords;
@@ -200,12 +202,15 @@ class SidecarWiring {
         haproxy.ifPresent(stage -> haproxyMetrics.driven(meters));
         haproxy.filter(stage -> upgraded).ifPresent(stage -> stage.applier().upgraded());
 
+        AuthorityClock certificateTime = new AuthorityClock(clock);
         CertificateStage certificates = new CertificateStage(
                 new SealedFetch(vertx, peers, now),
                 () -> haproxy.flatMap(HaproxyStage::actual)
                         .map(actual -> actual.worker().pid()),
                 events,
-                clock);
+                certificateTime);
+        OrderStage orders = new OrderStage(certificates, discovery::own, state, readers, events, certificateTime);
+        certificates.orderBy(orders);
         certificates.onNews(peers::publishSoon);
         peers.watchCertificates(certificates::heard);
 
@@ -292,7 +297,7 @@ class SidecarWiring {
         discovery.watchDrained(stages::drained);
         peers.watchDrains(drains::inForce);
 
-        prometheus.sample(StageMetrics.sampled(stages, traefikMetrics, meters));
+        prometheus.sample(StageMetrics.sampled(stages, traefikMetrics, orders, meters));
         StageMetrics.register(stages, engine, meters);
         series = StageMetrics.series(stages, traefikMetrics);
 
@@ -310,6 +315,7 @@ class SidecarWiring {
                 certificates,
                 containers,
                 discovery,
+                orders,
                 Chore.retryWrites(
                         vertx, List.of(drains::retryFailedWrite, peers::retryFailedWrite, registry::retryFailedWrite)),
                 new SecretFileWarnings(state, events),

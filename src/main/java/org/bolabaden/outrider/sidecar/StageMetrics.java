@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.certificates.order.OrderStage;
 import org.bolabaden.outrider.discovery.DiscoveryMetrics;
 import org.bolabaden.outrider.distribution.DistributionMetrics;
 import org.bolabaden.outrider.observe.MetricsWriter;
@@ -33,12 +34,13 @@ final class StageMetrics {
     }
 
     /** The meters whose series come and go. */
-    static SampledMeters sampled(Stages stages, TraefikMetrics traefik, MeterRegistry registry) {
+    static SampledMeters sampled(Stages stages, TraefikMetrics traefik, OrderStage orders, MeterRegistry registry) {
         SampledMeters meters = new SampledMeters(registry);
         stages.primaries().metrics().register(meters);
         stages.peers().register(meters, () -> stages.services().files(), stages.sharing());
         stages.events().counts().register(meters);
         traefik.register(meters);
+        orders.register(meters);
         stages.outliers().register(meters);
         DiscoveryMetrics.register(stages.discovery()::status, meters);
         DistributionMetrics.register(stages.registry(), stages.distribution(), meters);

@@ -26,6 +26,7 @@ final class ProviderFiles {
     private static final Set<String> OWN_FILES = Set.of(
             CertificatePlaces.TRAEFIK_FILE,
             ApiRouterFile.NAME,
+            OrderRouters.NAME,
             "outrider-acme.yaml",
             "outrider-hop.yaml",
             PassedRouters.NAME);

@@ -72,6 +72,7 @@ class HeldPortsTest {
                 List.of(),
                 false,
                 List.of(),
+                "",
                 "");
         TemplateModel model = new TemplateModel(
                 "1",

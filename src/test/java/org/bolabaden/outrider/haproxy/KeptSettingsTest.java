@@ -50,6 +50,7 @@ class KeptSettingsTest {
             List.of(),
             false,
             List.of(),
+            "",
             "");
     private final HaproxyModel second = new HaproxyModel(
             false,
@@ -65,6 +66,7 @@ class KeptSettingsTest {
             List.of(),
             false,
             List.of(),
+            "",
             "");
 
     @Test

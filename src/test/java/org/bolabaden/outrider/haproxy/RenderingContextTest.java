@@ -107,6 +107,7 @@ class RenderingContextTest {
                 List.of(),
                 false,
                 List.of(),
+                "",
                 "");
         TemplateModel model = new TemplateModel(
                 "1",

@@ -35,6 +35,7 @@ class RendererTest {
                     List.of(),
                     false,
                     List.of(),
+                    "",
                     ""),
             new TraefikModel("", "", "", false, true, "", true, 1, true, false),
             List.of(),

@@ -27,6 +27,7 @@ final class TestModels {
                         List.of(),
                         false,
                         List.of(),
+                        "",
                         ""),
                 new TraefikModel("", "", "", false, true, "", true, 1, true, false),
                 List.of(),

@@ -187,6 +187,13 @@ final class CloudflareZone implements Zone {
         return above;
     }
 
+    /** Calls a path below that of the zone which has the name. */
+    JsonNode callZoneOf(String name, HttpMethod method, String path, String body)
+            throws ZoneException, InterruptedException {
+        ProviderCredentials secrets = secrets();
+        return call(secrets, method, "/zones/" + zone(secrets, List.of(name)) + path, body);
+    }
+
     private JsonNode call(ProviderCredentials secrets, HttpMethod method, String path, String body)
             throws ZoneException, InterruptedException {
         budget.take();

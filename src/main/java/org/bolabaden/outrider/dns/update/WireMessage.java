@@ -89,6 +89,13 @@ final class WireMessage {
         int rrClass = in.getShort() & 0xffff;
         long ttl = in.getInt() & 0xffffffffL;
         byte[] data = new byte[in.getShort() & 0xffff];
+        if (type == WireRecord.NS && data.length > 0) {
+            // The server's name may end elsewhere in the message, so it is kept as a text.
+            int end = in.position() + data.length;
+            Bytes server = WireRecord.text(name, Wire.name(in), ttl).data();
+            in.position(end);
+            return new WireRecord(name, type, rrClass, ttl, server);
+        }
         in.get(data);
         return new WireRecord(name, type, rrClass, ttl, Bytes.of(data));
     }

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.registry.DnsSettings.RecordType;
  */
 record WireRecord(String name, int type, int rrClass, long ttl, Bytes data) {
     static final int A = 1;
+    static final int NS = 2;
     static final int CNAME = 5;
     static final int SOA = 6;
     static final int TXT = 16;

@@ -1,0 +1,79 @@
+package org.bolabaden.outrider.certificates.order;
+
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.registry.CertificateSettings;
+import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.Node;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.traefik.OrderRouters;
+
+/** Keeps the way from this node's proxy to the {@link ChallengeListener}. HAProxy's part of it stands in its rendered file. For one thread. */
+final class ChallengeDoor implements AutoCloseable {
+    private final ChallengeListener listener;
+    private final EventSink events;
+    private Optional<String> fault = Optional.empty();
+
+    ChallengeDoor(Vertx visitors, EventSink events) {
+        this.listener = new ChallengeListener(visitors);
+        this.events = events;
+    }
+
+    /** Compares, and changes what differs. */
+    void keep(Configuration running, SortedMap<String, String> thumbprintsByName) throws InterruptedException {
+        NodeSettings settings = running.settings();
+        Optional<Endpoint> at = CertificateSettings.challengeListener(settings);
+        listener.answerFor(thumbprintsByName);
+        try {
+            if (at.isPresent()) {
+                listener.listen(at.get());
+            } else {
+                listener.close();
+            }
+            if (at.isPresent() && !thumbprintsByName.isEmpty()) {
+                OrderRouters.write(settings, thumbprintsByName.keySet(), forTraefik(at.get(), running));
+            } else {
+                OrderRouters.remove(settings);
+            }
+            fault = Optional.empty();
+        } catch (IOException failed) {
+            tell("this node cannot answer HTTP-01: " + failed.getMessage() + "; let Outrider listen at "
+                    + at.map(Endpoint::toString).orElse("its port") + " and write into Traefik's directory");
+        }
+    }
+
+    private void tell(String what) {
+        if (!fault.equals(Optional.of(what))) {
+            events.emit(Event.warn("certificate_challenges_unanswered").reason(what));
+        }
+        fault = Optional.of(what);
+    }
+
+    /** A Traefik in a network of its own reaches a listener on all addresses at the node's address, and not on loopback. */
+    private static Endpoint forTraefik(Endpoint listening, Configuration running) {
+        if (HostName.literal(listening.host())
+                .filter(InetAddress::isAnyLocalAddress)
+                .isEmpty()) {
+            return listening;
+        }
+        Registry registry = running.registry();
+        String host = Optional.ofNullable(
+                        registry.nodes().get(registry.nameOf(running.settings().node())))
+                .flatMap(Node::address)
+                .orElse("127.0.0.1");
+        return new Endpoint(host, listening.port());
+    }
+
+    @Override
+    public void close() {
+        listener.close();
+    }
+}

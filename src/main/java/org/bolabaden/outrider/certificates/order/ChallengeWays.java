@@ -1,0 +1,41 @@
+package org.bolabaden.outrider.certificates.order;
+
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.Map;
+import org.bolabaden.outrider.dns.update.TextPropagation;
+import org.bolabaden.outrider.dns.update.ZoneTexts;
+import org.bolabaden.outrider.http.HttpCaller;
+import org.bolabaden.outrider.registry.NodeSettings;
+
+/**
+ * Chooses how the names of a set are proven.
+ *
+ * @param web for the API of a DNS provider
+ * @param environment may hold that provider's token
+ */
+record ChallengeWays(
+        TokenFetcher fetcher, TextPropagation propagation, HttpCaller web, Map<String, String> environment) {
+    private static final Duration DEADLINE = Duration.ofSeconds(15);
+    private static final int LONGEST_ANSWER = 1024 * 1024;
+
+    static ChallengeWays ofTheMachine(Vertx vertx) {
+        return new ChallengeWays(
+                TokenFetcher.ofTheMachine(vertx),
+                TextPropagation.PUBLIC,
+                new HttpCaller(vertx, DEADLINE, LONGEST_ANSWER),
+                System.getenv());
+    }
+
+    ChallengeAnswers of(WantedSet set, NodeSettings settings, String thumbprint, boolean insisting) {
+        return settings.dns()
+                .filter(dns -> set.byDns())
+                .<ChallengeAnswers>map(dns -> new DnsAnswers(ZoneTexts.of(dns, environment, web), propagation))
+                .orElseGet(() -> new HttpAnswers(set.names().names().getFirst(), thumbprint, fetcher, insisting));
+    }
+
+    @Override
+    public String toString() {
+        return "HTTP-01 and DNS-01";
+    }
+}

@@ -1,0 +1,57 @@
+package org.bolabaden.outrider.certificates.order;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.bolabaden.outrider.dns.update.TextPropagation;
+import org.bolabaden.outrider.dns.update.ZoneException;
+import org.bolabaden.outrider.dns.update.ZoneTexts;
+
+/** Answers DNS-01 with TXT records, each added and removed by its value: another node's record of the same name stays. */
+final class DnsAnswers implements ChallengeAnswers {
+    private static final String PREFIX = "_acme-challenge.";
+
+    private final ZoneTexts zone;
+    private final TextPropagation propagation;
+    private final List<ZoneTexts.Text> added = new ArrayList<>();
+
+    DnsAnswers(ZoneTexts zone, TextPropagation propagation) {
+        this.zone = zone;
+        this.propagation = propagation;
+    }
+
+    @Override
+    public String type() {
+        return "dns-01";
+    }
+
+    @Override
+    public void show(List<Asked> challenges) throws OrderException, InterruptedException {
+        try {
+            for (Asked asked : challenges) {
+                // Noted first: a call that fails may have been carried out.
+                added.add(new ZoneTexts.Text(PREFIX + asked.name(), asked.digest()));
+                zone.add(added.getLast());
+            }
+            if (!added.isEmpty()) {
+                propagation.await(zone, added);
+            }
+        } catch (ZoneException failed) {
+            throw OrderException.local(
+                    "the TXT record of the challenge could not be published: " + failed.getMessage(),
+                    "check dns:, and that its key or token may change TXT records of " + PREFIX + "NAME");
+        }
+    }
+
+    @Override
+    public void close() {
+        for (ZoneTexts.Text text : added) {
+            try {
+                zone.remove(text);
+            } catch (ZoneException stays) {
+                // A value that is left over answers no later challenge, and stands in the way of none.
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package org.bolabaden.outrider.certificates.order;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import org.bolabaden.outrider.names.HostResolver;
+import org.bolabaden.outrider.traefik.ChallengeRouters;
+
+/**
+ * Answers HTTP-01. Every node does that by itself once it has heard the claim ({@link ChallengeListener}), so all that is left is to try
+ * it as the authority will: a token is fetched from each address that the name has in DNS.
+ */
+final class HttpAnswers implements ChallengeAnswers {
+    private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final int TOKEN_BYTES = 24;
+
+    private final String name;
+    private final String thumbprint;
+    private final TokenFetcher fetcher;
+    private final boolean insisting;
+
+    /**
+     * For one name.
+     *
+     * @param insisting whether the authority is asked as long as it has a chance: a dead node may stay in DNS for good, and many a
+     *     router does not let a node reach its own public address
+     */
+    HttpAnswers(String name, String thumbprint, TokenFetcher fetcher, boolean insisting) {
+        this.name = name;
+        this.thumbprint = thumbprint;
+        this.fetcher = fetcher;
+        this.insisting = insisting;
+    }
+
+    @Override
+    public String type() {
+        return "http-01";
+    }
+
+    @Override
+    public void rehearse() throws OrderException, InterruptedException {
+        List<InetAddress> addresses = addresses();
+        long end = System.nanoTime() + fetcher.patience().toNanos();
+        List<TokenFetcher.Miss> misses = misses(addresses);
+        while (!misses.isEmpty() && System.nanoTime() - end < 0) {
+            Thread.sleep(PAUSE);
+            misses = misses(misses.stream().map(TokenFetcher.Miss::address).toList());
+        }
+        boolean hasAChance = misses.size() < addresses.size() || misses.stream().noneMatch(TokenFetcher.Miss::answered);
+        if (!misses.isEmpty() && !(insisting && hasAChance)) {
+            throw failure(misses.getFirst());
+        }
+    }
+
+    private List<InetAddress> addresses() throws OrderException, InterruptedException {
+        try {
+            return fetcher.addresses(name);
+        } catch (IOException unknown) {
+            throw OrderException.local(name + " has no address in DNS", "give it an A or AAAA record for each node");
+        }
+    }
+
+    private List<TokenFetcher.Miss> misses(List<InetAddress> addresses) throws InterruptedException {
+        // A new one each time, so that no cache in front of the nodes repeats an earlier 404.
+        byte[] random = new byte[TOKEN_BYTES];
+        ThreadLocalRandom.current().nextBytes(random);
+        String token = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+        return fetcher.misses(name, addresses, token, token + "." + thumbprint);
+    }
+
+    private OrderException failure(TokenFetcher.Miss miss) {
+        return OrderException.local(
+                "a test of http://" + name + ChallengeRouters.PATH + " at " + HostResolver.text(miss.address())
+                        + " failed: " + miss.what(),
+                miss.answered()
+                        ? "let the name lead only to nodes that run Outrider with certificates.email"
+                        : "open port 80 there, or take that address out of DNS");
+    }
+}

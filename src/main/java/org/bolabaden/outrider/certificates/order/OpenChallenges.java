@@ -1,0 +1,39 @@
+package org.bolabaden.outrider.certificates.order;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.certificates.NameSet;
+
+/** The names whose challenges of HTTP-01 this node answers now. Pure. */
+final class OpenChallenges {
+    private OpenChallenges() {}
+
+    /**
+     * By name, the thumbprint of the account that has claimed it. Of two claims, the one that will go on counts. It takes no notice of
+     * this node's clock, so a wrong one keeps no challenge from being answered.
+     */
+    static SortedMap<String, String> of(OrderReport own, List<OrderReport> peers) {
+        SortedMap<String, OrderReport> claimants = new TreeMap<>();
+        Stream.concat(Stream.of(own), peers.stream())
+                .forEach(node -> node.claim().stream()
+                        .flatMap(claim -> claim.sets().stream())
+                        .filter(set -> !set.byDns() && set.canBeProven())
+                        .forEach(set -> set.names()
+                                .names()
+                                .forEach(name ->
+                                        claimants.merge(name, node, BinaryOperator.minBy(first(set.names()))))));
+        SortedMap<String, String> thumbprints = new TreeMap<>();
+        claimants.forEach((name, node) -> thumbprints.put(name, node.thumbprint()));
+        return thumbprints;
+    }
+
+    private static Comparator<OrderReport> first(NameSet names) {
+        return Comparator.comparing((OrderReport node) ->
+                        node.claim().filter(OrderClaim::begun).isEmpty())
+                .thenComparing(node -> node.place(names));
+    }
+}

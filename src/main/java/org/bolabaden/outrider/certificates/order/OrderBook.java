@@ -1,0 +1,228 @@
+package org.bolabaden.outrider.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.certificates.CertificateFacts;
+import org.bolabaden.outrider.certificates.NameSet;
+
+/**
+ * One node's part in ordering, without any effect: time and all facts come in as arguments. Safe for use by several threads.
+ *
+ * <p>A node whose turn has come {@linkplain #claim claims} the sets, waits until its peers can have heard that, and then takes the
+ * {@linkplain #next next} set as long as no peer's claim goes first. It ends each with {@link #issued} or {@link #failed}.
+ */
+final class OrderBook {
+    // Each node may be that many orders ahead of what the others have heard.
+    private static final int MOST_CLAIMED = 5;
+    // The last order of a claim has to end before the peers' patience does.
+    private static final Duration LATEST_BEGIN = OrderClaim.PATIENCE.minus(AcmeAuthority.LONGEST_ORDER);
+    // Let's Encrypt allows an account 300 orders in three hours.
+    private static final Duration PER_ORDER = Duration.ofSeconds(40);
+    private static final int BURST = 200;
+
+    private final OrderReport identity;
+    private final OrderMemory memory;
+    private final Map<NameSet, Instant> noticed = new HashMap<>();
+    private final Set<NameSet> forced = new HashSet<>();
+    private OrderInput input = new OrderInput(List.of(), Map.of(), List.of(), List.of(), Map.of());
+    private List<WantedSet> needed = List.of();
+    private Optional<OrderClaim> claim = Optional.empty();
+    private Instant ordersPaidAt = Instant.EPOCH;
+
+    /** Goes on from what an earlier process saved. An order that it had begun may have been issued, and counts as such. */
+    OrderBook(OrderReport saved) {
+        identity = saved;
+        memory = new OrderMemory(saved.node(), saved.history());
+        saved.claim()
+                .filter(OrderClaim::begun)
+                .ifPresent(last -> last.sets().stream()
+                        .limit(1)
+                        .forEach(set -> memory.failed(set.names(), false, OrderException.interrupted(), last.since())));
+    }
+
+    /** Takes in what is known now. */
+    synchronized void see(OrderInput latest, Instant now) {
+        Map<NameSet, CertificateFacts> before = input.held();
+        input = latest;
+        needed = latest.needed(now);
+        latest.peers().stream()
+                .filter(peer -> peer.authority().equals(identity.authority()))
+                .forEach(peer -> memory.hear(peer.history(), now));
+        Set<NameSet> names = able(needed.stream());
+        Set<NameSet> due = able(needed.stream().filter(set -> !now.isBefore(dueAt(set.names()))));
+        forced.retainAll(names);
+        noticed.keySet().retainAll(due);
+        memory.stuck().keySet().removeIf(set -> !names.contains(set) || isMended(set, before));
+        due.forEach(set -> noticed.merge(set, now, Times::least));
+    }
+
+    private boolean isMended(NameSet names, Map<NameSet, CertificateFacts> before) {
+        return input.heldFor(names)
+                .filter(held -> !held.equals(before.get(names)))
+                .isPresent();
+    }
+
+    /** The authority has just told the time. */
+    synchronized void confirmed(Instant now) {
+        memory.forgetOld(now);
+        memory.stuck().values().removeIf(failure -> failure.at().isAfter(now.plus(OrderClaim.PATIENCE)));
+    }
+
+    synchronized OrderReport report() {
+        return new OrderReport(
+                identity.node(),
+                identity.authority(),
+                identity.thumbprint(),
+                able(needed.stream()),
+                claim,
+                memory.stuck(),
+                memory.history());
+    }
+
+    private static Set<NameSet> able(Stream<WantedSet> sets) {
+        return sets.filter(WantedSet::canBeProven).map(WantedSet::names).collect(Collectors.toSet());
+    }
+
+    synchronized OrderInput input() {
+        return input;
+    }
+
+    synchronized List<WantedSet> needed() {
+        return needed;
+    }
+
+    /** This node's turn for each set that it can order. */
+    synchronized Map<WantedSet, OrderTurn> turns(Instant now) {
+        OrderReport own = report();
+        Map<WantedSet, OrderTurn> turns = new LinkedHashMap<>();
+        needed.stream().filter(WantedSet::canBeProven).forEach(set -> turns.put(set, turn(set.names(), own, now)));
+        return turns;
+    }
+
+    private OrderTurn turn(NameSet names, OrderReport own, Instant now) {
+        OrderQueue queue = new OrderQueue(names, own, input, now);
+        Instant since = noticed.get(names);
+        if (since == null && !forced.contains(names)) {
+            return new OrderTurn(Times.greatest(dueAt(names), now.plusSeconds(1)), "");
+        }
+        OrderTurn turn = since == null || forced.contains(names) ? queue.forcedTurn() : queue.turn(since);
+        return turn.orLater(new OrderTurn(
+                ordersPaidAt.minus(PER_ORDER.multipliedBy(BURST)), "this node has made many orders in three hours"));
+    }
+
+    private Instant dueAt(NameSet names) {
+        return input.heldFor(names)
+                .map(held ->
+                        RenewalTime.of(held, Optional.ofNullable(input.windows().get(held.fingerprint()))))
+                .orElse(Instant.EPOCH);
+    }
+
+    /** The sets whose turn has come. */
+    synchronized List<WantedSet> ready(Instant now) {
+        return turns(now).entrySet().stream()
+                .filter(turn -> !turn.getValue().at().isAfter(now))
+                .sorted(Comparator.comparing(turn -> turn.getValue().at()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Has these ordered by this node, once, whether or not they are due. */
+    synchronized List<NameSet> force(Predicate<NameSet> meant) {
+        List<NameSet> sets =
+                able(needed.stream()).stream().filter(meant).sorted().toList();
+        forced.addAll(sets);
+        return sets;
+    }
+
+    synchronized boolean isForced(NameSet names) {
+        return forced.contains(names);
+    }
+
+    /** Returns true if this node claims anything now. */
+    synchronized boolean claim(Instant now) {
+        List<WantedSet> sets = ready(now).stream().limit(MOST_CLAIMED).toList();
+        claim = Optional.of(new OrderClaim(now, false, sets)).filter(any -> !sets.isEmpty());
+        return claim.isPresent();
+    }
+
+    /** The claimed set to order now; empty: the claim is over. */
+    synchronized Optional<WantedSet> next(Instant now) {
+        OrderReport own = report();
+        claim = claim.filter(held -> now.isBefore(held.since().plus(LATEST_BEGIN)))
+                .map(held -> new OrderClaim(
+                        held.since(),
+                        true,
+                        held.sets().stream()
+                                .filter(set -> isStillOurs(set.names(), own, now))
+                                .toList()))
+                .filter(held -> !held.sets().isEmpty());
+        return claim.map(held -> held.sets().getFirst());
+    }
+
+    private boolean isStillOurs(NameSet names, OrderReport own, Instant now) {
+        boolean byForce = forced.contains(names);
+        Instant since = own.claim().map(OrderClaim::since).orElse(now);
+        return (byForce || noticed.containsKey(names))
+                && !new OrderQueue(names, own, input, now).mustYield()
+                && (byForce
+                        || own.historyOf(names)
+                                .lastIssued()
+                                .filter(last -> !last.isBefore(since))
+                                .isEmpty())
+                && !OrderLimits.earliest(names, own, input.heldFor(names), byForce)
+                        .at()
+                        .isAfter(now);
+    }
+
+    /** An order is about to be sent to the authority. */
+    synchronized void asking(Instant now) {
+        ordersPaidAt = Times.greatest(ordersPaidAt, now).plus(PER_ORDER);
+    }
+
+    /**
+     * Notes a success.
+     *
+     * @param before the certificate that this node had for these names
+     * @param replaces whether the authority took the new one for its successor, which is free of limits inside the window
+     */
+    synchronized void issued(NameSet names, Optional<CertificateFacts> before, boolean replaces, Instant now) {
+        boolean exempt = replaces
+                && before.map(old -> input.windows().get(old.fingerprint()))
+                        .filter(window -> now.isAfter(window.start()) && now.isBefore(window.end()))
+                        .isPresent();
+        memory.issued(names, before.isEmpty(), exempt, now);
+        done(names);
+    }
+
+    synchronized void failed(NameSet names, OrderException failure, Instant now) {
+        memory.failed(names, input.heldFor(names).isEmpty(), failure, now);
+        done(names);
+    }
+
+    private void done(NameSet names) {
+        forced.remove(names);
+        claim = claim.map(held -> new OrderClaim(
+                        held.since(),
+                        held.begun(),
+                        held.sets().stream()
+                                .filter(set -> !set.names().equals(names))
+                                .toList()))
+                .filter(held -> !held.sets().isEmpty());
+    }
+
+    /** Gives up what is left of the claim. */
+    synchronized void release() {
+        claim = Optional.empty();
+    }
+}

@@ -1,0 +1,29 @@
+package org.bolabaden.outrider.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.bolabaden.outrider.certificates.NameSet;
+
+/**
+ * A node's word that it orders some sets now. It is no lock: it ends by itself, and counts only while its node answers.
+ *
+ * @param begun whether the time for objections is over
+ * @param sets those that are left; the first one is at work
+ */
+record OrderClaim(Instant since, boolean begun, List<WantedSet> sets) {
+    /** How long the other nodes wait for a node that orders. */
+    static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    OrderClaim {
+        sets = List.copyOf(sets);
+    }
+
+    Instant end() {
+        return since.plus(PATIENCE);
+    }
+
+    boolean has(NameSet names) {
+        return sets.stream().anyMatch(set -> set.names().equals(names));
+    }
+}

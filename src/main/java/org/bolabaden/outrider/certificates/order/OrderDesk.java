@@ -1,0 +1,100 @@
+package org.bolabaden.outrider.certificates.order;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.bolabaden.outrider.certificates.CertificateFacts;
+import org.bolabaden.outrider.certificates.CertificateReport;
+import org.bolabaden.outrider.certificates.FleetCertificates;
+import org.bolabaden.outrider.certificates.KeyedCertificate;
+import org.bolabaden.outrider.certificates.PeerCertificates;
+import org.bolabaden.outrider.registry.CertificateSettings;
+import org.bolabaden.outrider.registry.NodeName;
+
+/** Keeps a node's {@link OrderBook} in step with the fleet, the disk and the peers, for one authority. Safe for use by several threads. */
+final class OrderDesk {
+    private final CertificateSettings settings;
+    private final AcmeAuthority authority;
+    private final AuthorityWatch watch;
+    private final OrderBook book;
+    private final OrderFiles files;
+    private final FleetCertificates fleet;
+    private final Supplier<List<WantedSet>> wanted;
+    private Map<String, Optional<OrderReport>> parsed = Map.of();
+    private String published = "";
+
+    /** Reads what an earlier process has left. The settings have an email. */
+    OrderDesk(
+            NodeName node,
+            CertificateSettings settings,
+            OrderFiles files,
+            FleetCertificates fleet,
+            Supplier<List<WantedSet>> wanted,
+            AuthorityClock clock) {
+        this.settings = settings;
+        this.files = files;
+        this.fleet = fleet;
+        this.wanted = wanted;
+        this.authority = new AcmeAuthority(
+                settings.directory(), settings.caFile(), settings.email().orElseThrow(), files.account());
+        this.watch = new AuthorityWatch(authority, clock);
+        this.book = new OrderBook(files.read(
+                OrderReport.empty(node, settings.directory().toString(), OrderKeys.thumbprint(authority.account()))));
+    }
+
+    boolean isFor(CertificateSettings other) {
+        return settings.equals(other);
+    }
+
+    AcmeAuthority authority() {
+        return authority;
+    }
+
+    AuthorityWatch watch() {
+        return watch;
+    }
+
+    OrderBook book() {
+        return book;
+    }
+
+    /** Shows the book what is known now, then saves and publishes what it says. */
+    synchronized void refresh() {
+        List<CertificateReport> told = fleet.peers().stream()
+                .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)
+                .flatMap(peer -> peer.report().stream())
+                .toList();
+        book.see(
+                new OrderInput(
+                        wanted.get(),
+                        fleet.held().stream()
+                                .map(KeyedCertificate::facts)
+                                .collect(Collectors.toMap(CertificateFacts::names, facts -> facts)),
+                        told.stream()
+                                .flatMap(report -> report.held().stream())
+                                .distinct()
+                                .toList(),
+                        reports(told),
+                        watch.windows()),
+                watch.now());
+        OrderReport own = book.report();
+        files.save(own);
+        String text = OrderReportJson.write(own);
+        if (!text.equals(published)) {
+            published = text;
+            fleet.publish(text);
+        }
+    }
+
+    private List<OrderReport> reports(List<CertificateReport> told) {
+        Map<String, Optional<OrderReport>> before = parsed;
+        Map<String, Optional<OrderReport>> now = new LinkedHashMap<>();
+        told.forEach(report -> now.computeIfAbsent(
+                report.orders(), text -> before.containsKey(text) ? before.get(text) : OrderReportJson.read(text)));
+        parsed = now;
+        return now.values().stream().flatMap(Optional::stream).toList();
+    }
+}

@@ -1,0 +1,66 @@
+package org.bolabaden.outrider.certificates.order;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.certificates.CertificateFacts;
+import org.bolabaden.outrider.certificates.NameSet;
+import org.bolabaden.outrider.certificates.NewestValid;
+
+/**
+ * What a node knows when it decides about orders, besides its own {@link OrderReport}.
+ *
+ * @param wanted by this node's registry and discovery
+ * @param held by this node
+ * @param heldByPeers by the peers that answer
+ * @param peers what those of them tell that order too
+ * @param windows by the fingerprint of the certificate
+ */
+record OrderInput(
+        List<WantedSet> wanted,
+        Map<NameSet, CertificateFacts> held,
+        List<CertificateFacts> heldByPeers,
+        List<OrderReport> peers,
+        Map<String, RenewalWindow> windows) {
+
+    Optional<CertificateFacts> heldFor(NameSet names) {
+        return Optional.ofNullable(held.get(names));
+    }
+
+    /** The wanted sets, without those whose names another certificate covers or is about to cover. */
+    List<WantedSet> needed(Instant now) {
+        List<NameSet> others = Stream.concat(held.values().stream(), heldByPeers.stream())
+                .filter(one -> NewestValid.isValid(one, now) && now.isBefore(RenewalTime.lastCall(one)))
+                .map(CertificateFacts::names)
+                .distinct()
+                .toList();
+        return wanted.stream()
+                .filter(set -> !set.names().names().stream()
+                        .allMatch(name ->
+                                others.stream().anyMatch(other -> !other.equals(set.names()) && other.covers(name))))
+                .filter(set -> set.byDns() || !isLeftToAPeer(set.names()))
+                .toList();
+    }
+
+    /** A peer that has {@code dns:} orders a wildcard for what this node could only order name by name. */
+    private boolean isLeftToAPeer(NameSet single) {
+        String name = single.names().getFirst();
+        return peers.stream()
+                .anyMatch(peer -> peer.able().stream()
+                        .anyMatch(set -> !set.equals(single)
+                                && set.covers(name)
+                                && !peer.stuck().containsKey(set)
+                                && peer.historyOf(set).refusal().isEmpty()));
+    }
+
+    /** Returns true if a peer has a certificate that this node is about to fetch. */
+    boolean peerHasBetter(NameSet names, Instant now) {
+        return heldByPeers.stream()
+                .filter(one -> one.names().equals(names) && !one.isExpired(now))
+                .anyMatch(one -> heldFor(names)
+                        .filter(own -> NewestValid.at(now).compare(own, one) >= 0)
+                        .isEmpty());
+    }
+}

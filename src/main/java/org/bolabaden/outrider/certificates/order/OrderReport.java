@@ -1,0 +1,53 @@
+package org.bolabaden.outrider.certificates.order;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.certificates.NameSet;
+import org.bolabaden.outrider.files.Sha256;
+import org.bolabaden.outrider.registry.NodeName;
+
+/**
+ * What a node tells its peers of its orders, and keeps on its disk. All instants are by the authority's clock.
+ *
+ * @param node what the node calls itself
+ * @param authority the directory that the history is about
+ * @param thumbprint of the node's account, with which every node can answer that account's challenges of HTTP-01
+ * @param able the sets that the node wants and has a way to prove
+ * @param stuck the sets whose last attempts failed at this node before the authority counted anything
+ * @param history the fleet's, so that it outlives the node that made it
+ */
+record OrderReport(
+        NodeName node,
+        String authority,
+        String thumbprint,
+        Set<NameSet> able,
+        Optional<OrderClaim> claim,
+        Map<NameSet, FailedOrder> stuck,
+        Map<NameSet, SetHistory> history) {
+    OrderReport {
+        able = Set.copyOf(able);
+        stuck = Map.copyOf(stuck);
+        history = Map.copyOf(history);
+    }
+
+    static OrderReport empty(NodeName node, String authority, String thumbprint) {
+        return new OrderReport(node, authority, thumbprint, Set.of(), Optional.empty(), Map.of(), Map.of());
+    }
+
+    SetHistory historyOf(NameSet names) {
+        return history.getOrDefault(names, SetHistory.EMPTY);
+    }
+
+    Optional<OrderClaim> claimOf(NameSet names, Instant now) {
+        return claim.filter(held -> held.has(names) && now.isBefore(held.end()));
+    }
+
+    /** The node's place in the queue for a set. Each set has another queue, which spreads the orders over the nodes. */
+    String place(NameSet names) {
+        return HexFormat.of().formatHex(Sha256.digest().digest((names + " " + node).getBytes(StandardCharsets.UTF_8)));
+    }
+}

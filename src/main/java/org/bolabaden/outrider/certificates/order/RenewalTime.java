@@ -1,0 +1,44 @@
+package org.bolabaden.outrider.certificates.order;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Optional;
+import org.bolabaden.outrider.certificates.CertificateFacts;
+import org.bolabaden.outrider.certificates.CertificateOrigin;
+
+/** Says when a certificate is due. Pure, and alike on every node. */
+final class RenewalTime {
+    private static final Duration SHORT_LIFE = Duration.ofDays(10);
+    private static final Duration LAST_DAYS = Duration.ofDays(7);
+    private static final int PLACES = 0x10000;
+
+    private RenewalTime() {}
+
+    /**
+     * In the authority's window; without one, at two thirds of the certificate's life, or at half of a short life. The fingerprint picks a
+     * place in the first half of the window, which leaves the second half to the nodes whose turn comes later.
+     */
+    static Instant of(CertificateFacts certificate, Optional<RenewalWindow> window) {
+        if (certificate.origin().way() == CertificateOrigin.Way.IMPORTED) {
+            return lastCall(certificate);
+        }
+        Duration life = life(certificate);
+        int place = HexFormat.fromHexDigits(certificate.fingerprint(), 0, 4);
+        Instant due = window.map(asked -> asked.start()
+                        .plus(Duration.between(asked.start(), asked.end())
+                                .dividedBy(2L * PLACES)
+                                .multipliedBy(place)))
+                .orElseGet(() -> certificate.notAfter().minus(life.dividedBy(life.compareTo(SHORT_LIFE) < 0 ? 2 : 3)));
+        return Times.least(due, lastCall(certificate));
+    }
+
+    /** From then on, a certificate that is not renewed here no longer spares the fleet an order for its names. */
+    static Instant lastCall(CertificateFacts certificate) {
+        return certificate.notAfter().minus(Times.least(life(certificate).dividedBy(6), LAST_DAYS));
+    }
+
+    static Duration life(CertificateFacts certificate) {
+        return Duration.between(certificate.notBefore(), certificate.notAfter());
+    }
+}

@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.certificates.order;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.certificates.NameSet;
+import org.bolabaden.outrider.registry.DnsSettings;
+import org.bolabaden.outrider.registry.NodeName;
+
+/**
+ * Says which certificates cover the served names. Pure.
+ *
+ * <p>In the zone of {@code dns:}, the domain and its wildcard are one certificate, and each deeper level, such as {@code *.NODE}, is a
+ * wildcard apart. Every other name has a certificate of its own, so that one name that fails holds up no other.
+ */
+final class WantedSets {
+    // No public authority signs these (RFC 6761, RFC 6762, RFC 8375, and what home routers hand out).
+    private static final Pattern PRIVATE =
+            Pattern.compile(".*\\.(local|localhost|localdomain|internal|lan|home|corp|arpa|test|example|invalid)");
+
+    private WantedSets() {}
+
+    /**
+     * The sets, in the order of their names.
+     *
+     * @param publicOnly whether the authority signs public names alone
+     */
+    static List<WantedSet> of(Collection<String> served, NodeName node, Optional<DnsSettings> dns, boolean publicOnly) {
+        List<String> domains = dns.map(WantedSets::domains).orElse(List.of());
+        String own = "*." + node.value().toLowerCase(Locale.ROOT);
+        return Stream.concat(
+                        served.stream(),
+                        Stream.of(own).filter(name -> domainOf(name, domains).isPresent()))
+                .filter(name -> NameSet.isName(name) && bare(name).contains("."))
+                .filter(name -> !name.contains("_")
+                        && !(publicOnly && PRIVATE.matcher(name).matches()))
+                .map(name -> domainOf(name, domains)
+                        .map(domain -> new WantedSet(wildcard(name, domain), true))
+                        .orElseGet(() -> new WantedSet(NameSet.of(name), false)))
+                .distinct()
+                .sorted(Comparator.comparing(WantedSet::names))
+                .toList();
+    }
+
+    /** The zone; where Cloudflare's is known by its id alone, the names that are certain to be in it. */
+    private static List<String> domains(DnsSettings dns) {
+        Optional<String> zone =
+                switch (dns.provider()) {
+                    case DnsSettings.Cloudflare cloudflare -> cloudflare.zone();
+                    case DnsSettings.Rfc2136 server -> Optional.of(server.zone());
+                };
+        return zone.map(List::of)
+                .orElseGet(() -> dns.names().stream().map(WantedSets::bare).toList());
+    }
+
+    private static Optional<String> domainOf(String name, List<String> domains) {
+        return domains.stream()
+                .filter(domain -> name.equals(domain) || name.endsWith("." + domain))
+                .min(Comparator.comparing(String::length));
+    }
+
+    private static NameSet wildcard(String name, String domain) {
+        String parent = name.substring(name.indexOf('.') + 1);
+        return name.equals(domain) || parent.equals(domain)
+                ? NameSet.of(domain, "*." + domain)
+                : NameSet.of("*." + parent);
+    }
+
+    private static String bare(String name) {
+        return name.startsWith("*.") ? name.substring(2) : name;
+    }
+}
