@@ -61,7 +61,9 @@ class ArchitectureTest {
         map.put("ownership", imports("registry"));
         map.put("discovery", imports("ownership overview files http names traefik registry observe"));
         map.put("docker", imports("ownership overview files http traefik process registry observe"));
-        map.put("certificates", imports("discovery traefik dns http names haproxy render process files secret tls registry observe"));
+        map.put(
+                "certificates",
+                imports("discovery traefik dns http names haproxy render process files secret tls registry observe"));
         map.put(
                 "peers",
                 imports(

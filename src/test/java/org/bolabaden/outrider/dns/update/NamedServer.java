@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.process.FreePorts;
@@ -130,6 +131,14 @@ public final class NamedServer implements AutoCloseable {
         Pki.Programs.Ended ended = Pki.Programs.run(directory, program, arguments);
         assertThat(ended.exit()).as(ended.text()).isZero();
         return ended.text();
+    }
+
+    /** The TXT records of that name. */
+    public List<String> texts(String name) throws IOException {
+        return new NameServer(new Endpoint("127.0.0.1", port))
+                .query(name, WireRecord.TXT, Optional.empty()).answers().stream()
+                        .map(WireRecord::text)
+                        .toList();
     }
 
     public Path key() {
