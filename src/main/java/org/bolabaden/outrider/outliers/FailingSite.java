@@ -15,7 +15,7 @@ import org.bolabaden.outrider.registry.BackendId;
  */
 record FailingSite(boolean whole, String evidence) {
     // The comparisons of twins come first.
-    private static final Duration LASTING = Duration.ofSeconds(4);
+    private static final Duration LASTING = Duration.ofSeconds(3);
     private static final Duration REMEMBERED = Duration.ofSeconds(30);
     private static final int LATEST = 20;
     private static final int FAILURES_NEEDED = 5;
@@ -24,7 +24,7 @@ record FailingSite(boolean whole, String evidence) {
 
     /**
      * Judges the latest requests. Requests without an answer may be long polls or uploads, so they count only if the front page fails
-     * too, or if no request at all gets an answer.
+     * too, or if they are three quarters of all.
      *
      * @param since when the results became suspicious
      */
@@ -40,7 +40,7 @@ record FailingSite(boolean whole, String evidence) {
         }
         boolean errors =
                 latest.failed() >= Math.max(FAILURES_NEEDED, ServiceWatch.SUSPICIOUS_SHARE * latest.requests());
-        boolean silence = latest.answered() == 0 && latest.unanswered() >= UNANSWERED_NEEDED;
+        boolean silence = latest.badShare() >= 0.75 && latest.unanswered() >= UNANSWERED_NEEDED;
         boolean goesOn = recent.since(now.minus(REMEMBERED), serving).bad() > 0;
         return (errors || silence) && goesOn
                 ? Optional.of(new FailingSite(false, latest.toString()))

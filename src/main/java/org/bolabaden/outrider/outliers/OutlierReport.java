@@ -25,7 +25,7 @@ record OutlierReport(
         Map<BackendId, Suspicion> suspicions, Map<ServiceName, FailingSite> failing, Set<ServiceName> countedApart) {
     static final OutlierReport NOTHING = new OutlierReport(Map.of(), Map.of(), Set.of());
 
-    // A first trial that ends sooner was about errors in the requests, or about a backend that died.
+    // A suspicion that ends sooner was about errors in the requests, or about a backend that died.
     private static final Duration WORTH_TELLING = Duration.ofSeconds(3);
 
     static OutlierReport of(Map<ServiceName, ServiceWatch> watches, Instant now) {
@@ -101,8 +101,7 @@ record OutlierReport(
         failing.forEach((service, site) -> causes.add(cause(service.value(), site, now)));
         suspicions.forEach((backend, suspicion) -> {
             if (!(suspicion instanceof Trial trial)
-                    || trial.ejections() > 0
-                    || watchTime.isAfter(trial.since().plus(WORTH_TELLING))) {
+                    || watchTime.isAfter(trial.suspected().plus(WORTH_TELLING))) {
                 causes.add(cause(backend, suspicion, now));
             }
         });

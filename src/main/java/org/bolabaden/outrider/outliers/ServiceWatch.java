@@ -136,7 +136,9 @@ final class ServiceWatch {
         Outcomes own = recent.latest(LATEST, Set.of(backend));
         boolean worse = isSuspicious(own)
                 && own.badShare() > 2 * recent.latest(LATEST, trusted).badShare();
-        return worse && now.isAfter(nextTrial) ? Optional.of(new Trial(now, 0, own.toString())) : Optional.empty();
+        return worse && now.isAfter(nextTrial)
+                ? Optional.of(new Trial(suspiciousSince.orElse(now), now, 0, own.toString()))
+                : Optional.empty();
     }
 
     private Optional<Suspicion> afterTrial(BackendId backend, Trial trial, Set<BackendId> trusted, Instant now) {
@@ -160,7 +162,9 @@ final class ServiceWatch {
             return Optional.of(ejection);
         }
         if (!ejection.byFrontPage()) {
-            return shares ? Optional.of(new Trial(now, ejection.ejections(), ejection.evidence())) : Optional.empty();
+            return shares
+                    ? Optional.of(new Trial(ejection.since(), now, ejection.ejections(), ejection.evidence()))
+                    : Optional.empty();
         }
         if (pages.asked().isBefore(end)) {
             wantsFrontPages = true;

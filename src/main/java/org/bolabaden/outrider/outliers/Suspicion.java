@@ -11,8 +11,12 @@ sealed interface Suspicion {
     /** How often it has been ejected since it was last trusted. */
     int ejections();
 
-    /** It gets a small share of the requests, so that its results can be compared with its twins'. */
-    record Trial(Instant since, int ejections, String evidence) implements Suspicion {
+    /**
+     * It gets a small share of the requests, so that its results can be compared with its twins'.
+     *
+     * @param suspected when the service's results became suspicious
+     */
+    record Trial(Instant suspected, Instant since, int ejections, String evidence) implements Suspicion {
         private static final int FAILURES_NEEDED = 4;
         private static final int REQUESTS_NEEDED = 10;
         // A visitor whose failing requests all meet the suspect gets a twelfth of his requests there. With a quarter of
