@@ -75,6 +75,7 @@ class ArchitectureTest {
         map.put("traefik", imports("files http tls render registry observe"));
         map.put("importing", imports("docker traefik haproxy secret registry observe"));
         map.put("overview", imports("drain health registry observe"));
+        map.put("frontdoor", imports("overview traefik render plan tls registry observe"));
         map.put("outliers", imports("overview traefik plan health probe registry observe"));
         map.put("history", imports("overview files health registry observe"));
         map.put("statuspage", imports("history overview registry observe"));
@@ -92,7 +93,7 @@ class ArchitectureTest {
         map.put(
                 "sidecar",
                 imports(
-                        "ownership outliers certificates api stages statuspage history otlp docker files systemd notify discovery distribution traefik haproxy render plan dns"
+                        "ownership outliers frontdoor certificates api stages statuspage history otlp docker files systemd notify discovery distribution traefik haproxy render plan dns"
                                 + " peers drain sentinel watch health probe process registry observe"));
         map.put(
                 "cli",

@@ -56,6 +56,7 @@ record ProblemKind(String name, Scope scope, List<String> opens, List<String> cl
             BACKEND,
             new ProblemKind("outlier", Scope.BACKEND, List.of("backend_ejected"), List.of("backend_readmitted")),
             new ProblemKind("failing", Scope.SERVICE, List.of("site_failing"), List.of("site_recovered")),
+            new ProblemKind("front_door", Scope.SERVICE, List.of("front_door_failed"), List.of("front_door_recovered")),
             new ProblemKind("panic", Scope.SERVICE, List.of("panic"), List.of("panic_ended")),
             new ProblemKind("isolation", Scope.NODE, List.of("isolated"), List.of("isolation_ended")),
             PRIMARY,

@@ -96,6 +96,7 @@ public record NodeSettings(
      * @param passive whether a sign of trouble in HAProxy's own counters has a backend checked at once
      * @param judgement how one backend is judged beyond rise and fall
      * @param pool what a pool does beyond up and down
+     * @param frontDoor how this node looks at its own edge; empty: it does not
      */
     public record HealthChecks(
             Check.Schedule schedule,
@@ -106,7 +107,8 @@ public record NodeSettings(
             int maxConcurrent,
             boolean passive,
             HealthRules judgement,
-            PoolRules pool) {
+            PoolRules pool,
+            Optional<FrontDoorRules> frontDoor) {
         public static final HealthChecks DEFAULT = new HealthChecks(
                 new Check.Schedule(Duration.ofSeconds(2), Duration.ofMillis(500)),
                 3,
@@ -116,7 +118,8 @@ public record NodeSettings(
                 1024,
                 true,
                 HealthRules.DEFAULT,
-                PoolRules.NONE);
+                PoolRules.NONE,
+                Optional.of(FrontDoorRules.DEFAULT));
 
         /**
          * From start to start of the checks that follow a sign of trouble: as many as a verdict needs, over one fast

@@ -26,6 +26,7 @@ import org.bolabaden.outrider.dns.update.PublicRecords;
 import org.bolabaden.outrider.docker.ContainerStage;
 import org.bolabaden.outrider.drain.ClockSteps;
 import org.bolabaden.outrider.drain.DrainStage;
+import org.bolabaden.outrider.frontdoor.FrontDoorStage;
 import org.bolabaden.outrider.haproxy.EarlierRelease;
 import org.bolabaden.outrider.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.haproxy.HaproxyStage;
@@ -310,6 +311,13 @@ class SidecarWiring {
                 poller,
                 traefikMetrics,
                 outliers,
+                new FrontDoorStage(
+                        new FrontDoorStage.Inputs(
+                                planned::get,
+                                outputs::statuses,
+                                poller,
+                                () -> stages().actual().isPresent()),
+                        events),
                 distribution,
                 peers,
                 certificates,

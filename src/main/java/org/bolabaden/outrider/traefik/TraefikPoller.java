@@ -39,6 +39,7 @@ public final class TraefikPoller implements Stage {
     private final TraefikReader reader;
     private final TlsChallengeCache tlsChallenge = new TlsChallengeCache();
     private final Worker worker;
+    private final AllRouters allRouters = new AllRouters(this::wakeUp);
     private volatile Planning planner = (snapshot, pending) -> {};
     private volatile Discovering discovery = (traefik, version, edge, now, challenge) -> {};
     private volatile Consumer<TraefikApi> asker = api -> {};
@@ -86,7 +87,7 @@ public final class TraefikPoller implements Stage {
                 LONGEST_TURN,
                 PACE,
                 Duration.ZERO,
-                this::turn,
+                this::turnAndAnswer,
                 bug -> events.emit((discovers(files.get().settings())
                                 ? Event.error("discovery_fault")
                                 : Event.warn("traefik_api_failed"))
@@ -124,6 +125,21 @@ public final class TraefikPoller implements Stage {
     @Override
     public List<Worker> workers() {
         return List.of(worker);
+    }
+
+    /** For a reader that needs Outrider's own routers too. */
+    public AllRouters allRouters() {
+        return allRouters;
+    }
+
+    private void wakeUp() {
+        worker.wake();
+    }
+
+    private Duration turnAndAnswer() {
+        Duration pause = turn();
+        allRouters.answer(reader.api());
+        return pause;
     }
 
     private Duration turn() {
@@ -197,7 +213,8 @@ public final class TraefikPoller implements Stage {
                 .isPresent();
     }
 
-    private static URI edge(Configuration now) {
+    /** Where visitors and the other nodes reach this node's Traefik. */
+    public static URI edge(Configuration now) {
         return now.settings().discovery().flatMap(DiscoverySettings::edge).orElseGet(() -> {
             NodeName self = now.registry().nameOf(now.settings().node());
             String host = Optional.ofNullable(now.registry().nodes().get(self))

@@ -81,7 +81,12 @@ public final class Pki {
 
     /** One that was good once. */
     public Issued expired(String name) {
-        return issue(name, LOOPBACK, List.of("-startdate", "20240101000000Z", "-enddate", "20240201000000Z"));
+        return expired(name, LOOPBACK);
+    }
+
+    /** One for those names that was good once. */
+    public Issued expired(String name, String names) {
+        return issue(name, names, List.of("-startdate", "20240101000000Z", "-enddate", "20240201000000Z"));
     }
 
     private Issued issue(String name, String names, List<String> validity) {

@@ -25,6 +25,15 @@ final class Reports {
                 .untilAsserted(assertions);
     }
 
+    /** The verdict and its causes; a missing node while Outrider does not answer. */
+    static JsonNode overview(FleetNode node) {
+        return node.outrider().json("/api/v1/status").path("overview");
+    }
+
+    static String headline(FleetNode node) {
+        return overview(node).path("headline").asText();
+    }
+
     static JsonNode discovered(FleetNode node) {
         return node.outrider().json("/api/v1/discovered");
     }

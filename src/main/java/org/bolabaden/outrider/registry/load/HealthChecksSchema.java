@@ -87,7 +87,8 @@ final class HealthChecksSchema {
                                     MAX_CONCURRENT,
                                     PASSIVE),
                             HealthRulesSchema.KEYS,
-                            PoolRulesSchema.KEYS)
+                            PoolRulesSchema.KEYS,
+                            List.of(FrontDoorSchema.KEY))
                     .<Key<?>>flatMap(List::stream)
                     .toList(),
             fields -> new HealthChecks(
@@ -99,7 +100,8 @@ final class HealthChecksSchema {
                     fields.value(MAX_CONCURRENT),
                     fields.value(PASSIVE),
                     HealthRulesSchema.build(fields),
-                    PoolRulesSchema.build(fields)));
+                    PoolRulesSchema.build(fields),
+                    fields.value(FrontDoorSchema.KEY)));
 
     private HealthChecksSchema() {}
 

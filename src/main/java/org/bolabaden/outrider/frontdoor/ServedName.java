@@ -1,0 +1,58 @@
+package org.bolabaden.outrider.frontdoor;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.plan.ServerPlan;
+import org.bolabaden.outrider.registry.DiscoveredRoute;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.Section;
+import org.bolabaden.outrider.registry.Service;
+
+/**
+ * A host name that the plan serves.
+ *
+ * @param path one that its service takes
+ * @param written false if labels gave it, so that Traefik alone serves it
+ * @param entryPoints those for visitors; none where they are not known
+ */
+record ServedName(String service, String host, String path, boolean written, Set<String> entryPoints) {
+    /** All of the plan's. A pattern has no name that could be asked for, and a service without a serving backend is down anyway. */
+    static List<ServedName> of(Plan plan, NodeSettings.Traefik settings) {
+        return plan.services().values().stream()
+                .filter(planned -> planned.service().section() == Section.HTTP)
+                .filter(planned -> planned.servers().stream().anyMatch(ServerPlan::serving))
+                .flatMap(planned -> of(planned.service(), settings))
+                .toList();
+    }
+
+    private static Stream<ServedName> of(Service service, NodeSettings.Traefik settings) {
+        String name = service.name().value();
+        if (service.route().isPresent()) {
+            DiscoveredRoute route = service.route().get();
+            return Stream.of(new ServedName(
+                    name,
+                    route.host(),
+                    route.path(),
+                    false,
+                    both(route.here().secure(), route.here().plain())));
+        }
+        String path = service.site().reach().paths().stream().findFirst().orElse("/");
+        return service.hosts().stream()
+                .filter(host -> !host.isWild())
+                .map(host -> new ServedName(
+                        name,
+                        host.text().toLowerCase(Locale.ROOT),
+                        path,
+                        true,
+                        both(settings.httpsEntryPoint(), settings.httpEntryPoint())));
+    }
+
+    private static Set<String> both(Optional<String> one, Optional<String> other) {
+        return Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet());
+    }
+}

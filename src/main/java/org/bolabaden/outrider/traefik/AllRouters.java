@@ -1,0 +1,70 @@
+package org.bolabaden.outrider.traefik;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.bolabaden.outrider.traefik.model.ApiAdapter;
+import org.bolabaden.outrider.traefik.model.Router;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads all HTTP routers of the running Traefik, Outrider's own included, for another thread than the poller's. The poller owns the
+ * connection to the API, so it does the reading at the end of a turn.
+ */
+public final class AllRouters {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final AtomicReference<@Nullable CompletableFuture<Optional<Reading>>> question = new AtomicReference<>();
+    private final Runnable wakePoller;
+
+    /** The routers, and how long Traefik took to list them. */
+    public record Reading(Collection<Router> routers, Duration took) {}
+
+    AllRouters(Runnable wakePoller) {
+        this.wakePoller = wakePoller;
+    }
+
+    /** Blocks until the poller has read them; empty if the API does not answer. For one thread at a time. */
+    public Optional<Reading> read() throws InterruptedException {
+        CompletableFuture<Optional<Reading>> answer = new CompletableFuture<>();
+        question.set(answer);
+        wakePoller.run();
+        try {
+            return answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException unanswered) {
+            return Optional.empty();
+        }
+    }
+
+    /** Answers the question that waits, if there is one. */
+    void answer(Optional<TraefikApi> api) {
+        CompletableFuture<Optional<Reading>> asked = question.getAndSet(null);
+        if (asked != null) {
+            asked.complete(api.flatMap(AllRouters::list));
+        }
+    }
+
+    private static Optional<Reading> list(TraefikApi api) {
+        long began = System.nanoTime();
+        try {
+            ApiAdapter.Lists http = new ApiAdapter.Lists(api.list("http/routers"), List.of(), List.of());
+            Duration took = Duration.ofNanos(System.nanoTime() - began);
+            return Optional.of(new Reading(
+                    ApiAdapter.read(List.of(), http, ApiAdapter.Lists.EMPTY, Optional.empty())
+                            .http()
+                            .routers()
+                            .values(),
+                    took));
+        } catch (IOException silent) {
+            // The poller reports it at its next reading.
+            return Optional.empty();
+        }
+    }
+}
