@@ -6,12 +6,16 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.X509TrustManager;
 import org.bolabaden.outrider.files.Sha256;
 
 /** A visitor's connection to a node. It takes any certificate, as a stranger would who wants to get in. */
@@ -73,6 +77,20 @@ final class Connection implements AutoCloseable {
         socket.setSSLParameters(parameters);
         socket.startHandshake();
         return socket;
+    }
+
+    /** Throws unless the connection is plain, or those authorities have signed a certificate that is valid now. */
+    void verify(X509TrustManager trust) throws IOException {
+        if (socket instanceof SSLSocket tls) {
+            try {
+                X509Certificate[] chain = Stream.of(tls.getSession().getPeerCertificates())
+                        .map(X509Certificate.class::cast)
+                        .toArray(X509Certificate[]::new);
+                trust.checkServerTrusted(chain, "UNKNOWN");
+            } catch (CertificateException refused) {
+                throw new IOException(refused);
+            }
+        }
     }
 
     @Override

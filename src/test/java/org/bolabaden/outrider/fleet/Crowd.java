@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.X509TrustManager;
 
-/** Strangers who arrive at a steady pace, whatever became of those before them. Each leaves after two seconds without an answer. */
+/** Strangers who arrive at a steady pace, whatever became of those before them. They trust the fleet's authority alone. */
 final class Crowd implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final int MOST_REQUESTS = 50_000;
 
     private final List<Seen> seen = new ArrayList<>();
@@ -16,15 +17,20 @@ final class Crowd implements AutoCloseable {
     /** What one stranger got, and when he asked, by the nano clock. */
     record Seen(long asked, Answer answer) {}
 
-    /** They ask that node for the URLs in turn. */
+    /** They ask that node for the URLs in turn, and leave after two seconds without an answer. */
     Crowd(Fleet fleet, FleetNode node, Duration pace, String... urls) {
+        this(fleet, node, pace, PATIENCE, urls);
+    }
+
+    Crowd(Fleet fleet, FleetNode node, Duration pace, Duration patience, String... urls) {
         Visitor visitor = fleet.newVisitor(Source.STRANGER);
+        X509TrustManager trust = fleet.trust();
         Thread.startVirtualThread(() -> {
             for (int sent = 0; !stopped && sent < MOST_REQUESTS; sent++) {
                 Visit visit = Visit.of(urls[sent % urls.length]);
                 long asked = System.nanoTime();
                 Thread.startVirtualThread(
-                        () -> add(new Seen(asked, visitor.askOnce(node.publicAddress(), visit, PATIENCE))));
+                        () -> add(new Seen(asked, visitor.askOnce(node.publicAddress(), visit, patience, trust))));
                 LockSupport.parkNanos(pace.toNanos());
             }
         });
@@ -34,12 +40,9 @@ final class Crowd implements AutoCloseable {
         seen.add(one);
     }
 
-    /** The answers to those who asked after that time, as far as they have come. */
-    synchronized List<Answer> since(long nanos) {
-        return seen.stream()
-                .filter(one -> one.asked() - nanos >= 0)
-                .map(Seen::answer)
-                .toList();
+    /** What those got who asked after that time, as far as their visits have ended. */
+    synchronized List<Seen> since(long nanos) {
+        return seen.stream().filter(one -> one.asked() - nanos >= 0).toList();
     }
 
     /** The last so many answers. */

@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.X509TrustManager;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.Pki;
+import org.bolabaden.outrider.tls.PemFiles;
 
 /**
  * Up to three nodes and their visitors, in a network of their own: alder, birch and cedar have the private addresses 10.99.0.11 to 13
@@ -160,6 +162,11 @@ public final class Fleet implements AutoCloseable {
 
     public Pki.Issued certificate() {
         return certificate;
+    }
+
+    /** Trusts the fleet's authority alone. */
+    X509TrustManager trust() {
+        return (X509TrustManager) PemFiles.authorities(pki.authority())[0];
     }
 
     Path servicesFile() {

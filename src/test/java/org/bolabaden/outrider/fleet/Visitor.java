@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.X509TrustManager;
 
 /** A client with one source address. It keeps a connection for each node and host, as a browser does. For one thread at a time. */
 public final class Visitor implements AutoCloseable {
@@ -50,11 +51,12 @@ public final class Visitor implements AutoCloseable {
         }
     }
 
-    /** Asks on a new connection, and leaves after that time. Any thread may call this. */
-    public Answer askOnce(String target, Visit visit, Duration patience) {
+    /** Asks on a new connection, as a browser that trusts those authorities and leaves after that time. Any thread may call this. */
+    public Answer askOnce(String target, Visit visit, Duration patience, X509TrustManager trust) {
         try (Connection connection = new Connection(sockets, address, target, visit)) {
             CompletableFuture.delayedExecutor(patience.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                     .execute(connection::close);
+            connection.verify(trust);
             return connection.exchange(visit);
         } catch (IOException failed) {
             return new Answer(0, Map.of(), failed.toString());
