@@ -143,6 +143,40 @@ tests:
           {labels: 'ALERTS{alertname="OutriderCertificateExpiresSoon",alertstate="firing",severity="warning",job="outrider",service="web",backend="b1:80",node="b1"}', value: 1},
         ]}
       - {expr: 'ALERTS{alertname="OutriderCertificateExpiresSoon",alertstate="firing"}', eval_time: 20m}
+  - name: 'OutriderEdgeCertificateExpiresSoon: 13 of 90 days left, 15 of 90, 20 of 160 hours, and 80 of 160'
+    interval: 30s
+    input_series:
+      - {series: 'outrider_edge_certificate_expiry_seconds{job="outrider",instance="n1",name="a"}', values: '1123200x30 6912000x30'}
+      - {series: 'outrider_edge_certificate_lifetime_seconds{job="outrider",instance="n1",name="a"}', values: '7776000x61'}
+      - {series: 'outrider_edge_certificate_expiry_seconds{job="outrider",instance="n1",name="b"}', values: '1296000x61'}
+      - {series: 'outrider_edge_certificate_lifetime_seconds{job="outrider",instance="n1",name="b"}', values: '7776000x61'}
+      - {series: 'outrider_edge_certificate_expiry_seconds{job="outrider",instance="n1",name="c"}', values: '72000x30 540000x30'}
+      - {series: 'outrider_edge_certificate_lifetime_seconds{job="outrider",instance="n1",name="c"}', values: '576000x61'}
+      - {series: 'outrider_edge_certificate_expiry_seconds{job="outrider",instance="n1",name="d"}', values: '288000x61'}
+      - {series: 'outrider_edge_certificate_lifetime_seconds{job="outrider",instance="n1",name="d"}', values: '576000x61'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="OutriderEdgeCertificateExpiresSoon",alertstate="firing"}', eval_time: 5m}
+      - {expr: 'ALERTS{alertname="OutriderEdgeCertificateExpiresSoon",alertstate="firing"}', eval_time: 12m, exp_samples: [
+          {labels: 'ALERTS{alertname="OutriderEdgeCertificateExpiresSoon",alertstate="firing",severity="warning",job="outrider",instance="n1",name="a"}', value: 1},
+          {labels: 'ALERTS{alertname="OutriderEdgeCertificateExpiresSoon",alertstate="firing",severity="warning",job="outrider",instance="n1",name="c"}', value: 1},
+        ]}
+      - {expr: 'ALERTS{alertname="OutriderEdgeCertificateExpiresSoon",alertstate="firing"}', eval_time: 20m}
+  - name: 'OutriderEdgeCertificateAboutToExpire: 2 of 90 days left, one that has ended, and 20 of 160 hours'
+    interval: 30s
+    input_series:
+      - {series: 'outrider_edge_certificate_expiry_seconds{job="outrider",instance="n1",name="a"}', values: '172800x30 6912000x30'}
+      - {series: 'outrider_edge_certificate_lifetime_seconds{job="outrider",instance="n1",name="a"}', values: '7776000x61'}
+      - {series: 'outrider_edge_certificate_expiry_seconds{job="outrider",instance="n1",name="b"}', values: '-100x30 540000x30'}
+      - {series: 'outrider_edge_certificate_lifetime_seconds{job="outrider",instance="n1",name="b"}', values: '576000x61'}
+      - {series: 'outrider_edge_certificate_expiry_seconds{job="outrider",instance="n1",name="c"}', values: '72000x61'}
+      - {series: 'outrider_edge_certificate_lifetime_seconds{job="outrider",instance="n1",name="c"}', values: '576000x61'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="OutriderEdgeCertificateAboutToExpire",alertstate="firing"}', eval_time: 5m}
+      - {expr: 'ALERTS{alertname="OutriderEdgeCertificateAboutToExpire",alertstate="firing"}', eval_time: 12m, exp_samples: [
+          {labels: 'ALERTS{alertname="OutriderEdgeCertificateAboutToExpire",alertstate="firing",severity="critical",job="outrider",instance="n1",name="a"}', value: 1},
+          {labels: 'ALERTS{alertname="OutriderEdgeCertificateAboutToExpire",alertstate="firing",severity="critical",job="outrider",instance="n1",name="b"}', value: 1},
+        ]}
+      - {expr: 'ALERTS{alertname="OutriderEdgeCertificateAboutToExpire",alertstate="firing"}', eval_time: 20m}
   - name: 'OutriderCertificateAboutToExpire: a certificate with two days left, one that has ended, and one with four'
     interval: 30s
     input_series:

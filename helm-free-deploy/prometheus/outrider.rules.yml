@@ -138,6 +138,27 @@ groups:
             refuse, or refuse already.
           runbook: docs/monitoring.md#outridercertificateabouttoexpire
 
+      - alert: OutriderEdgeCertificateExpiresSoon
+        expr: |
+          outrider_edge_certificate_expiry_seconds < clamp_max(outrider_edge_certificate_lifetime_seconds / 6, 14 * 86400)
+            and
+          outrider_edge_certificate_expiry_seconds >= clamp_max(outrider_edge_certificate_lifetime_seconds / 15, 3 * 86400)
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The certificate for {{ $labels.name }} at {{ $labels.instance }} ends in {{ $value | humanizeDuration }}.'
+          description: The edge of {{ $labels.instance }} shows a certificate that should have been renewed by now.
+          runbook: docs/monitoring.md#outrideredgecertificateexpiressoon
+
+      - alert: OutriderEdgeCertificateAboutToExpire
+        expr: outrider_edge_certificate_expiry_seconds < clamp_max(outrider_edge_certificate_lifetime_seconds / 15, 3 * 86400)
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: 'The certificate for {{ $labels.name }} at {{ $labels.instance }} ends in {{ $value | humanizeDuration }}.'
+          description: The edge of {{ $labels.instance }} shows a certificate that visitors are about to refuse, or refuse already.
+          runbook: docs/monitoring.md#outrideredgecertificateabouttoexpire
+
   - name: outrider.node
     rules:
       - alert: OutriderSidecarDown

@@ -3,6 +3,7 @@
 // An event says that something happened, not what is now: what it concerns is fetched, events that come close together at
 // once, and a second time a moment later, because a plan follows its verdict by some milliseconds. Beside that everything
 // is fetched every ten seconds, and the verdict every two: what other nodes tell comes without an event.
+import * as certificates from "./certificates.js";
 import { markUnseen } from "./condition.js";
 import { attribute, text } from "./dom.js";
 import * as details from "./details.js";
@@ -118,6 +119,7 @@ async function fetchFurther() {
     [known.drains, known.peers, incidents] = await Promise.all(["drains", "peers", "incidents?limit=8"].map((path) => ask(`api/v1/${path}`)));
     past.render(incidents);
     show();
+    certificates.render(await ask("api/v1/certificates"));
   } catch {
     // Said by what fetches the page's own data; these come with the next round.
   }
@@ -162,7 +164,7 @@ function happened(event) {
   const service = event.service ?? null;
   want(service);
   setTimeout(() => want(service), AGAIN_MS);
-  if (event.event.startsWith("drain")) fetchFurther();
+  if (/^(drain|certificate)/.test(event.event)) fetchFurther();
   primaries.happened(event);
 }
 

@@ -51,12 +51,7 @@ final class ImportedPairs {
 
     /** {@code openssl req -x509} marks a server's own certificate as an authority, so host names count too. */
     private static boolean isLeaf(X509Certificate one) {
-        try {
-            CertificateChecks.names(one);
-            return true;
-        } catch (UnusableCertificateException nameless) {
-            return one.getBasicConstraints() < 0;
-        }
+        return one.getBasicConstraints() < 0 || NameSet.in(one).isPresent();
     }
 
     private void pair(Path file, X509Certificate leaf, Instant now) {

@@ -1,8 +1,10 @@
 package org.bolabaden.outrider.certificates;
 
+import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.registry.HostName;
 
@@ -37,6 +39,15 @@ public record NameSet(List<String> names) implements Comparable<NameSet> {
 
     public static NameSet of(Collection<String> names) {
         return new NameSet(List.copyOf(names));
+    }
+
+    /** The host names of a certificate; empty: it has none. */
+    public static Optional<NameSet> in(X509Certificate certificate) {
+        try {
+            return Optional.of(CertificateChecks.names(certificate));
+        } catch (UnusableCertificateException nameless) {
+            return Optional.empty();
+        }
     }
 
     /** Whether a set may hold that text. */

@@ -42,6 +42,7 @@ public final class OutriderCommand extends BaseCommand {
             DrainsCommand.class,
             RedeployCommand.class,
             PeersCommand.class,
+            CertificatesCommand.class,
             EventsCommand.class,
             NotifyCommand.class,
             DnsCommand.class,

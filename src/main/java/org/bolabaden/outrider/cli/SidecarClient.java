@@ -98,6 +98,11 @@ final class SidecarClient {
         return Json.read(change(HttpMethod.POST, path, ""), StatusJson.Reloaded.class);
     }
 
+    /** Has it begin something. */
+    JsonNode post(String path) throws IOException {
+        return change(HttpMethod.POST, path, "");
+    }
+
     /** Puts something there. */
     JsonNode put(String path, JsonNode content) throws IOException {
         return change(HttpMethod.PUT, path, content.toString());

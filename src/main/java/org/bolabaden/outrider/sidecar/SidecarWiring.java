@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.certificates.CertificateStage;
 import org.bolabaden.outrider.certificates.order.AuthorityClock;
 import org.bolabaden.outrider.certificates.order.OrderStage;
+import org.bolabaden.outrider.certificates.edge.EdgeWatch;
 import org.bolabaden.outrider.discovery.DiscoveryStage;
 import org.bolabaden.outrider.distribution.DistributionStage;
 import org.bolabaden.outrider.dns.update.PublicRecords;
@@ -214,6 +215,8 @@ class SidecarWiring {
         certificates.orderBy(orders);
         certificates.onNews(peers::publishSoon);
         peers.watchCertificates(certificates::heard);
+        EdgeWatch edgeCertificates = new EdgeWatch(certificates, events, clock);
+        records.watchCertificates(edgeCertificates::unservedRecords);
 
         RunningTraefik traefik =
                 RunningTraefik.following(poller, () -> containers.running().settings(), this::onRoutersChanged, events);
@@ -266,6 +269,7 @@ class SidecarWiring {
                 primaries,
                 peers,
                 certificates,
+                edgeCertificates,
                 drains,
                 records,
                 planner,
@@ -321,6 +325,7 @@ class SidecarWiring {
                 distribution,
                 peers,
                 certificates,
+                edgeCertificates,
                 containers,
                 discovery,
                 orders,

@@ -41,6 +41,7 @@ final class StageMetrics {
         stages.events().counts().register(meters);
         traefik.register(meters);
         orders.register(meters);
+        stages.edgeCertificates().register(meters);
         stages.outliers().register(meters);
         DiscoveryMetrics.register(stages.discovery()::status, meters);
         DistributionMetrics.register(stages.registry(), stages.distribution(), meters);

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.certificates.CertificateStage;
+import org.bolabaden.outrider.certificates.edge.EdgeWatch;
 import org.bolabaden.outrider.discovery.DiscoveryStage;
 import org.bolabaden.outrider.distribution.DistributionStage;
 import org.bolabaden.outrider.dns.update.PublicRecords;
@@ -75,6 +76,7 @@ public record Stages(
         PrimaryStage primaries,
         PeerStage peers,
         CertificateStage certificates,
+        EdgeWatch edgeCertificates,
         DrainStage drains,
         PublicRecords records,
         PlannerThread planner,

@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.bolabaden.outrider.certificates.TestAuthority;
 import org.bolabaden.outrider.haproxy.RuntimeSocket;
@@ -160,7 +163,11 @@ class SharedCertificatesIT {
         String api = "http://%s:%d/api/v1/local".formatted(alder.privateAddress(), NodeOutrider.API_PORT);
         String sealed = api + "/certificates/" + all.issued.getLast().fingerprint();
 
-        assertThat(asBearer(token, api).body()).contains(all.issued.getLast().fingerprint());
+        String report = asBearer(token, api).body();
+
+        assertThat(report).contains(all.issued.getLast().fingerprint());
+        assertThat(new KeySearch(all.issued).in(Map.of("what peers and stores get", report)))
+                .isEmpty();
         assertThat(asBearer(token, sealed).status()).isEqualTo(401);
     }
 
@@ -170,6 +177,59 @@ class SharedCertificatesIT {
                     alder,
                     Visit.of(url).with("Authorization", "Bearer " + token).with(Seal.HEADER, new Seal().publicKey()));
         }
+    }
+
+    @Test
+    @Order(8)
+    void theListNamesOriginAndHoldersAndNoOutputHoldsAKey() throws IOException {
+        await().atMost(Daemon.PATIENCE)
+                .untilAsserted(() -> assertThat(
+                                alder.outrider().json("/api/v1/certificates").at("/certificates/0/held_by"))
+                        .hasSize(3));
+        // An error about a key is the likeliest place for a leak.
+        String cut = all.issued.getLast().key();
+        alder.write("import/cut.key", cut.substring(0, cut.length() - 20));
+        await().atMost(Daemon.PATIENCE).until(() -> alder.outrider().log().contains("cut.key"));
+        Map<String, String> outputs = outputs();
+        outputs.put("planted", "{\"reason\": \"" + all.issued.getFirst().key().replace("\n", "\\n") + "\"}");
+        KeySearch search = new KeySearch(all.issued);
+
+        assertThat(outputs.get("alder certificates"))
+                .contains("imported by cedar", "held by alder, birch, cedar", "cut.key is not imported");
+        assertThat(outputs.get("alder certificates --renew " + SHOP)).contains("renew it there");
+        assertThat(outputs.get("birch render --dry-run --diff")).doesNotContain("cannot");
+        assertThat(search.in(outputs)).containsExactly("planted");
+        for (FleetNode node : all.fleet.nodes()) {
+            assertThat(search.in(KeySearch.files(node.directory())))
+                    .anyMatch(file -> file.contains("outrider-certificates"))
+                    .allMatch(
+                            file -> file.matches(
+                                    "(import|state/certificates/held|haproxy/outrider-certificates)/[^/]*|dynamic/outrider-certificates.yaml"));
+        }
+    }
+
+    /** Every route of each node, and the commands that show files or certificates. */
+    private static Map<String, String> outputs() {
+        Map<String, String> outputs = new TreeMap<>();
+        for (FleetNode node : all.fleet.nodes()) {
+            List<String> routes = new ArrayList<>(List.of("/", "/metrics"));
+            node.outrider().json("/openapi.json").path("paths").fieldNames().forEachRemaining(routes::add);
+            assertThat(routes).contains("/api/v1/certificates");
+            for (String route : routes) {
+                String path = route.replace(
+                                "{fingerprint}", all.issued.getLast().fingerprint())
+                        .replaceAll("\\{[^}]*}", SHOP);
+                outputs.put(node + " " + route, node.outrider().get(path).body());
+            }
+        }
+        for (String command : List.of("certificates", "certificates --renew " + SHOP, "render --dry-run --diff")) {
+            outputs.put(
+                    "alder " + command, alder.outrider().run(command.split(" ")).text());
+        }
+        outputs.put(
+                "birch render --dry-run --diff",
+                birch.outrider().run("render", "--dry-run", "--diff").text());
+        return outputs;
     }
 
     @Test

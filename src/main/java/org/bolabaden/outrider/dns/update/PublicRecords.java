@@ -41,6 +41,7 @@ public final class PublicRecords implements Stage {
     // It outlives a change of the settings, after which the earlier address is still known as ours.
     private final Namesakes namesakes = new Namesakes();
     private volatile @Nullable RecordUpdater keeper;
+    private volatile UnservedRecords unserved = names -> Optional.of(Map.of());
 
     /**
      * What others know.
@@ -68,6 +69,11 @@ public final class PublicRecords implements Stage {
         this.clock = clock;
         this.counts =
                 new DnsCounts(meters, () -> !status().map(DnsStatus::isRight).orElse(true));
+    }
+
+    /** To be called before the start. */
+    public void watchCertificates(UnservedRecords source) {
+        unserved = source;
     }
 
     static HttpCaller caller(Vertx vertx) {
@@ -101,6 +107,7 @@ public final class PublicRecords implements Stage {
                         namesakes,
                         new AddressFinder(web),
                         settings.get().withdrawal().edge().map(check -> new ProxyHealthCheck(check, vertx, events)),
+                        unserved,
                         events,
                         clock,
                         counts));

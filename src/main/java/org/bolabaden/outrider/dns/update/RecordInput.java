@@ -19,9 +19,10 @@ import org.bolabaden.outrider.registry.NodeName;
  *
  * @param drained whether this node is drained
  * @param edge why our own proxies are held for dead; empty: they are not
+ * @param unserved why this node has no usable certificate for the records of these names
  * @param dead peers whose records may go
  */
-record RecordInput(boolean drained, Optional<String> edge, Set<String> dead) {
+record RecordInput(boolean drained, Optional<String> edge, Map<String, String> unserved, Set<String> dead) {
     RecordInput {
         dead = Set.copyOf(dead);
     }
@@ -49,14 +50,15 @@ record RecordInput(boolean drained, Optional<String> edge, Set<String> dead) {
         Map<RecordKey, DesiredRecord> wishes = new HashMap<>();
         for (String name : settings.names()) {
             for (RecordType type : RecordType.values()) {
-                wishes.put(new RecordKey(name, type), wish(type, settings, addresses));
+                wishes.put(new RecordKey(name, type), wish(name, type, settings, addresses));
             }
         }
         return new DesiredRecords(
                 node, wishes, (int) settings.ttl().toSeconds(), settings.proxied(), settings.adopt(), dead);
     }
 
-    private DesiredRecord wish(RecordType type, DnsSettings settings, Map<RecordType, DesiredRecord> addresses) {
+    private DesiredRecord wish(
+            String name, RecordType type, DnsSettings settings, Map<RecordType, DesiredRecord> addresses) {
         if (!settings.types().contains(type)) {
             return new DesiredRecord.Withdrawn(Optional.empty(), "dns.types has no " + type);
         }
@@ -65,6 +67,7 @@ record RecordInput(boolean drained, Optional<String> edge, Set<String> dead) {
         Optional<InetAddress> address =
                 found instanceof DesiredRecord.Present known ? Optional.of(known.address()) : Optional.empty();
         return withdrawal(settings)
+                .or(() -> Optional.ofNullable(unserved.get(name)))
                 .<DesiredRecord>map(why -> new DesiredRecord.Withdrawn(address, why))
                 .orElse(found);
     }

@@ -31,6 +31,7 @@ import org.bolabaden.outrider.registry.DnsSettings.RecordType;
 final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(500);
     private static final Duration UNTIL_OTHERS_DECIDE = Duration.ofSeconds(2);
+    private static final Duration UNTIL_CERTIFICATES_ARE_KNOWN = Duration.ofMillis(100);
     private static final Duration AFTER_A_BUG = Duration.ofMinutes(1);
     // A call has ten seconds, and a look has ten readings of some calls.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(15);
@@ -59,6 +60,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
             Namesakes namesakes,
             AddressFinder finder,
             Optional<ProxyHealthCheck> edge,
+            UnservedRecords unserved,
             EventSink events,
             InstantSource clock,
             DnsCounts counts) {}
@@ -95,12 +97,16 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
         return new RecordInput(
                 seams.drained().getAsBoolean(),
                 tools.edge().flatMap(ProxyHealthCheck::dead),
+                tools.unserved().among(settings.names()).orElse(Map.of()),
                 RecordInput.dead(
                         settings, seams.deadSince().get(), tools.clock().instant()));
     }
 
     /** Looks when it is time, and sooner when something is new. */
     private Duration turn() throws InterruptedException {
+        if (tools.unserved().among(settings.names()).isEmpty()) {
+            return UNTIL_CERTIFICATES_ARE_KNOWN;
+        }
         RecordInput now = situation();
         if (nextLook - System.nanoTime() <= 0
                 || known.filter(before -> !before.equals(now)).isPresent()) {

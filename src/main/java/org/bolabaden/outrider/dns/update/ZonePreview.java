@@ -34,7 +34,7 @@ public final class ZonePreview {
         Optional<String> edge = settings.withdrawal().edge().isPresent()
                 ? ProxyHealthCheck.fault(settings.withdrawal().edge().get(), ProxyHealthCheck.web(vertx))
                 : Optional.empty();
-        RecordInput situation = new RecordInput(drained, edge, Set.of());
+        RecordInput situation = new RecordInput(drained, edge, Map.of(), Set.of());
         List<DnsStatus.OfSet> sets = ZoneUpdate.look(
                 zone,
                 settings.names(),

@@ -45,6 +45,7 @@ public final class ConfigurationWarnings {
         settings.dns().ifPresent(dns -> advice.look(dns, settings.node()));
         settings.peers().store().ifPresent(store -> advice.look(store, registry));
         advice.look(settings, registry.services().values());
+        CertificateAdvice.tell(settings, registry, advice::say);
         SiteAdvice.tell(settings, registry.services().values(), advice::say);
         if (settings.discovery().isEmpty()) {
             settings.statusPage().stream()

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.bolabaden.outrider.dns.DnsStatus;
@@ -94,6 +95,27 @@ class PublicRecordsTest {
     private void awaitEvent(String name) {
         await().atMost(PATIENCE)
                 .until(() -> events.stream().anyMatch(event -> event.name().equals(name)));
+    }
+
+    @Test
+    void aNodeWithoutAUsableCertificateStaysOutUntilItHasOne() {
+        AtomicReference<Optional<Map<String, String>>> unserved = new AtomicReference<>(Optional.empty());
+        AtomicInteger asked = new AtomicInteger();
+        records.watchCertificates(names -> {
+            asked.incrementAndGet();
+            return unserved.get();
+        });
+        api.put(NAME, "A", "203.0.113.2", "outrider node=node2");
+        records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT)));
+
+        await().atMost(PATIENCE).until(() -> asked.get() > 5);
+        unserved.set(Optional.of(Map.of(NAME, "it has expired")));
+        await().atMost(PATIENCE)
+                .until(() -> records.status().flatMap(DnsStatus::looked).isPresent());
+        assertThat(api.changes()).isEmpty();
+
+        unserved.set(Optional.of(Map.of()));
+        awaitRecords("203.0.113.1 outrider node=node1", "203.0.113.2 outrider node=node2");
     }
 
     private URI echo(AtomicReference<String> answer) throws Exception {

@@ -1,0 +1,28 @@
+package org.bolabaden.outrider.certificates.edge;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import org.bolabaden.outrider.certificates.NameSet;
+
+/** A certificate that the edge showed. */
+public record ShownCertificate(NameSet names, Instant notBefore, Instant notAfter) {
+    private static final Duration LONGEST_WARNING = Duration.ofDays(14);
+    // Clients renew with a third of the life left, so at a sixth the renewal has failed for a while.
+    private static final int WARNING_PART = 6;
+
+    public Duration lifetime() {
+        return Duration.between(notBefore, notAfter);
+    }
+
+    public boolean isExpired(Instant now) {
+        return now.isAfter(notAfter);
+    }
+
+    /** Whether it should have been renewed by now. */
+    boolean endsSoon(Instant now) {
+        return isExpired(
+                now.plus(Collections.min(List.of(LONGEST_WARNING, lifetime().dividedBy(WARNING_PART)))));
+    }
+}

@@ -1,0 +1,90 @@
+package org.bolabaden.outrider.certificates.edge;
+
+import java.net.URI;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.certificates.EdgeNames;
+import org.bolabaden.outrider.certificates.NameSet;
+import org.bolabaden.outrider.registry.CertificatePlaces;
+import org.bolabaden.outrider.registry.DiscoverySettings;
+import org.bolabaden.outrider.registry.DnsSettings;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.HostPattern;
+import org.bolabaden.outrider.registry.MachineAddresses;
+import org.bolabaden.outrider.registry.Node;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.Registry;
+
+/**
+ * Where this node's edge ends TLS, and for which names.
+ *
+ * @param names a pattern is asked for by a name that it takes
+ */
+record WatchedEdge(Endpoint address, Set<String> names) {
+    private static final String LOOPBACK = "127.0.0.1";
+    private static final int HTTPS = 443;
+    // Each name costs a handshake at the start.
+    private static final int MOST_NAMES = 250;
+
+    /** Empty: the settings do not tell where the edge is, or it has no names. */
+    static Optional<WatchedEdge> of(NodeSettings settings, Registry registry) {
+        Optional<DnsSettings.EdgeCheck> check = settings.dns()
+                .flatMap(dns -> dns.withdrawal().edge())
+                .filter(one -> "https".equals(one.url().getScheme()));
+        Optional<Endpoint> address = haproxy(settings)
+                .or(() -> check.map(one -> Endpoint.of(one.url())))
+                .or(() -> traefik(settings, registry));
+        return address.map(known -> new WatchedEdge(known, names(registry, check)))
+                .filter(edge -> !edge.names().isEmpty());
+    }
+
+    private static Set<String> names(Registry registry, Optional<DnsSettings.EdgeCheck> check) {
+        Stream<String> checked = check.stream()
+                .map(one -> one.host().orElseGet(() -> Endpoint.of(one.url()).host()))
+                .filter(NameSet::isName);
+        return Stream.concat(checked, EdgeNames.of(registry).stream().map(HostPattern::sample))
+                .limit(MOST_NAMES)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Optional<Endpoint> haproxy(NodeSettings settings) {
+        boolean isEdge =
+                settings.templates().stream().anyMatch(one -> one.input().equals("builtin:haproxy-http"));
+        if (!isEdge || !CertificatePlaces.haproxyEndsTls(settings)) {
+            return Optional.empty();
+        }
+        String bind = settings.haproxy().httpsBind();
+        int colon = bind.lastIndexOf(':');
+        String host = bind.substring(bind.indexOf('@') + 1, colon).replaceAll("[\\[\\]]", "");
+        String reached = Set.of("", "*", "0.0.0.0").contains(host) ? LOOPBACK : host.equals("::") ? "::1" : host;
+        return Optional.of(reached)
+                .filter(HostName::isValid)
+                .map(valid -> new Endpoint(valid, Integer.parseInt(bind.substring(colon + 1))));
+    }
+
+    /** Where the other nodes reach it, if that is on this machine; else at the same port of the loopback. */
+    private static Optional<Endpoint> traefik(NodeSettings settings, Registry registry) {
+        boolean known =
+                settings.discovery().isPresent() || settings.certificates().isPresent();
+        Optional<URI> written = settings.discovery().flatMap(DiscoverySettings::edge);
+        if (!known
+                || CertificatePlaces.traefikFile(settings).isEmpty()
+                || written.filter(url -> !"https".equals(url.getScheme())).isPresent()) {
+            return Optional.empty();
+        }
+        Optional<Endpoint> edge = written.map(Endpoint::of);
+        String host = edge.map(Endpoint::host)
+                .or(() -> registry.nodes().values().stream()
+                        .filter(node -> registry.isSelf(node.name(), settings.node()))
+                        .findFirst()
+                        .flatMap(Node::address))
+                .filter(address ->
+                        HostName.isAddress(address) && MachineAddresses.read().has(address))
+                .orElse(LOOPBACK);
+        return Optional.of(new Endpoint(host, edge.map(Endpoint::port).orElse(HTTPS)));
+    }
+}

@@ -1,0 +1,55 @@
+package org.bolabaden.outrider.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.time.Instant;
+import org.bolabaden.outrider.api.CertificatesJson;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code outrider certificates}: what the fleet holds and the edge shows; with {@code --renew}, an order by force. */
+@Command(
+        name = "certificates",
+        description =
+                "Lists the certificates of the fleet and of this node's edge. Exit code 1 if one is missing, expired or in trouble.")
+final class CertificatesCommand extends JsonCommand {
+    private static final String PATH = "/api/v1/certificates";
+
+    @Option(
+            names = "--renew",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "Order the certificate for this host name now; without a name, all certificates")
+    private @Nullable String renew;
+
+    @Override
+    public Integer call() throws Exception {
+        if (renew != null) {
+            return renew(sidecar(), renew);
+        }
+        JsonNode told = sidecar().get(PATH);
+        CertificatesJson.Listing all = Json.read(told, CertificatesJson.Listing.class);
+        return tell(told, isWell(all), terminal -> new CertificatesText(terminal, Instant.now()).print(all));
+    }
+
+    private int renew(SidecarClient sidecar, String name) throws IOException {
+        JsonNode told = sidecar.post(PATH + "/renewals?name=" + SidecarClient.encode(name));
+        CertificatesJson.Renewals begun = Json.read(told, CertificatesJson.Renewals.class);
+        return tell(told, true, terminal -> {
+            begun.renewing()
+                    .forEach(names -> terminal.say("ordering a new certificate for " + String.join(", ", names)));
+            terminal.say("'outrider certificates' shows the result");
+        });
+    }
+
+    private static boolean isWell(CertificatesJson.Listing all) {
+        return all.problems().isEmpty()
+                && all.certificates().stream()
+                        .allMatch(one -> one.failure().isEmpty()
+                                && one.missingAt().isEmpty()
+                                && one.certificate()
+                                        .filter(CertificatesJson.Issued::valid)
+                                        .isPresent());
+    }
+}
