@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.haproxy.RuntimeSocket;
 import org.bolabaden.outrider.registry.CertificatePlaces;
+import org.bolabaden.outrider.registry.DiscoverySettings;
+import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
@@ -18,8 +20,10 @@ import org.bolabaden.outrider.registry.NodeSettings;
  */
 final class ProxyDelivery {
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(30);
+    private static final int HTTPS = 443;
 
     private final Optional<Path> traefik;
+    private final int traefikPort;
     private final Optional<Path> haproxy;
     private final Optional<RuntimeSocket> socket;
     private final Supplier<Optional<Long>> worker;
@@ -36,6 +40,10 @@ final class ProxyDelivery {
      */
     ProxyDelivery(NodeSettings settings, Supplier<Optional<Long>> worker) {
         this.traefik = CertificatePlaces.traefikFile(settings);
+        this.traefikPort = settings.discovery()
+                .flatMap(DiscoverySettings::edge)
+                .map(edge -> Endpoint.of(edge).port())
+                .orElse(HTTPS);
         this.haproxy = CertificatePlaces.haproxyDirectory(settings);
         this.socket = settings.haproxy().socket().map(RuntimeSocket::new);
         this.worker = worker;
@@ -45,7 +53,8 @@ final class ProxyDelivery {
     List<CertificateProblem> deliver(List<KeyedCertificate> certificates) {
         List<CertificateProblem> problems = new ArrayList<>();
         if (!certificates.equals(written) || System.nanoTime() - writtenUntil >= 0) {
-            traefik.flatMap(file -> write("Traefik", file, () -> TraefikCertificateFile.write(file, certificates)))
+            traefik.flatMap(file ->
+                            write("Traefik", file, () -> TraefikCertificateFile.write(file, certificates, traefikPort)))
                     .ifPresent(problems::add);
             haproxy.flatMap(place ->
                             write("HAProxy", place, () -> HaproxyCertificateDirectory.write(place, certificates)))
@@ -66,7 +75,7 @@ final class ProxyDelivery {
                     place.toString(),
                     "The certificates for " + proxy + " cannot be written",
                     CertificateProblem.words(failed),
-                    "Let Outrider's user write " + place + "."));
+                    "Outrider's user must be able to write " + place + ", and the proxy's user to read it."));
         }
     }
 

@@ -5,6 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.bolabaden.outrider.process.SocketOwners;
 
 /**
  * Traefik's file of certificates. It holds PEM text and no paths, because Traefik may see no other directory, and does not notice a
@@ -15,12 +18,38 @@ final class TraefikCertificateFile {
 
     private TraefikCertificateFile() {}
 
-    static void write(Path file, List<KeyedCertificate> certificates) throws IOException {
+    /**
+     * Writes it, unless Traefik could not read it: then Traefik would read no other file of the directory either.
+     *
+     * @param port where Traefik takes HTTPS, which tells its user
+     */
+    static void write(Path file, List<KeyedCertificate> certificates, int port) throws IOException {
         if (certificates.isEmpty()) {
             // Traefik refuses a file with an empty list, and with it the whole directory.
             Files.deleteIfExists(file);
-        } else {
-            KeyReaders.of(Objects.requireNonNull(file.getParent())).write(file, text(certificates));
+            return;
+        }
+        Path directory = Objects.requireNonNull(file.getParent());
+        KeyReaders readers = KeyReaders.of(directory);
+        Optional<Integer> stranger = readers.group().isPresent() ? Optional.empty() : otherUser(file, port);
+        if (stranger.isPresent()) {
+            Files.deleteIfExists(file);
+            throw new IOException("the proxy at port " + port + " runs as user " + stranger.get()
+                    + ", who may not read the keys; give " + directory + " to its group, with mode 2750");
+        }
+        readers.write(file, text(certificates));
+    }
+
+    /** Empty if the listener is root or the file's owner, or if there is none in this network. */
+    private static Optional<Integer> otherUser(Path file, int port) {
+        try {
+            Object owner = Files.getAttribute(Files.exists(file) ? file : Path.of("/proc/self"), "unix:uid");
+            Set<Integer> users = SocketOwners.read(port).listeners();
+            return users.stream().anyMatch(user -> user == 0 || user.equals(owner))
+                    ? Optional.empty()
+                    : users.stream().findFirst();
+        } catch (IOException untold) {
+            return Optional.empty();
         }
     }
 

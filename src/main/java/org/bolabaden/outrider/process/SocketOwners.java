@@ -140,6 +140,11 @@ public final class SocketOwners {
         return exact.isEmpty() ? owners(there, row -> row.local().getAddress().isAnyLocalAddress()) : exact;
     }
 
+    /** The users who listen at that port, at whatever address. */
+    public Set<Integer> listeners() {
+        return owners(rows, Row::listening);
+    }
+
     private static Set<Integer> owners(List<Row> rows, Predicate<Row> which) {
         return rows.stream().filter(which).map(Row::uid).collect(Collectors.toSet());
     }

@@ -2,6 +2,8 @@ package org.bolabaden.outrider.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,11 +11,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.files.DirectoryListing;
+import org.bolabaden.outrider.fleet.Fleet;
 import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.process.FreePorts;
+import org.bolabaden.outrider.process.SocketOwners;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +35,7 @@ class KeptCertificatesTest {
     @TempDir
     Path directory;
 
+    private final int port = FreePorts.next();
     private final List<Event> events = new ArrayList<>();
 
     @BeforeAll
@@ -60,7 +67,7 @@ class KeptCertificatesTest {
     void aLostStateDirectoryIsRestoredFromEitherProxy() throws IOException {
         Path traefik = directory.resolve("traefik.yaml");
         Path haproxy = directory.resolve("haproxy");
-        TraefikCertificateFile.write(traefik, List.of(shop));
+        TraefikCertificateFile.write(traefik, List.of(shop), port);
         HaproxyCertificateDirectory.write(haproxy, List.of(shop));
 
         for (Path delivered : List.of(traefik, haproxy)) {
@@ -76,9 +83,39 @@ class KeptCertificatesTest {
         Path file = directory.resolve("traefik.yaml");
         Files.setAttribute(directory, "unix:mode", Integer.parseInt(octal, 8));
 
-        TraefikCertificateFile.write(file, List.of(shop));
+        TraefikCertificateFile.write(file, List.of(shop), port);
 
         assertThat(mode(file)).isEqualTo(expected);
+    }
+
+    @Test
+    void aTraefikOfAnotherUserGetsNoFileThatItCannotRead() throws Exception {
+        Fleet.requireRoot();
+        Path file = directory.resolve("traefik.yaml");
+        Process listener = new ProcessBuilder(
+                        "setpriv",
+                        "--reuid=65534",
+                        "openssl",
+                        "s_server",
+                        "-nocert",
+                        "-quiet",
+                        "-accept",
+                        "127.0.0.1:" + port)
+                .start();
+        try {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> SocketOwners.read(port).isListening());
+
+            assertThatThrownBy(() -> TraefikCertificateFile.write(file, List.of(shop), port))
+                    .hasMessageContaining("runs as user 65534");
+            assertThat(file).doesNotExist();
+
+            Files.setAttribute(directory, "unix:mode", 02750);
+            TraefikCertificateFile.write(file, List.of(shop), port);
+            assertThat(file).exists();
+        } finally {
+            listener.destroyForcibly();
+        }
     }
 
     @Test
