@@ -128,11 +128,11 @@ public final class DiscoveryStage implements Stage, CauseSource {
                 clock);
         this.links = new LinkWatch(offers.links());
         this.traefik = traefik;
-        PassedOffers claimed = Optional.ofNullable(offersByNode.get(self))
+        PassedOffers told = Optional.ofNullable(offersByNode.get(self))
                 .map(NodeOffers::passed)
                 .orElse(PassedOffers.NONE);
         this.passed =
-                new PassedNames(new PassThrough(stateDirectory, claimed, worker::wake, events, clock), this::offered);
+                new PassedNames(new PassThrough(stateDirectory, told, worker::wake, events, clock), this::offered);
         traefik.discoverWith(
                 (config, version, edge, running, tlsChallenge) -> {
                     // First, so that no offer of this node lacks its TCP routers.

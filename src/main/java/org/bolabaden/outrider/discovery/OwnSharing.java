@@ -5,15 +5,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.passthrough.SharingPolicy;
+import org.bolabaden.outrider.ownership.NameOwners;
 import org.bolabaden.outrider.traefik.model.EntryPoint;
 import org.bolabaden.outrider.traefik.model.Router;
 
 /** Gives the names that are passed through the same rules as this node's other routes. Pure. */
-record OwnSharing(LocalOnlyRules local, NodeAddresses nodes, boolean writesRouters) implements SharingPolicy {
+record OwnSharing(LocalOnlyRules local, NameOwners owners, NodeAddresses nodes, boolean writesRouters)
+        implements SharingPolicy {
 
     @Override
     public Optional<String> whyOwn(String host) {
-        return local.ofHost(host);
+        return local.ofHost(host).or(() -> owners.whyNot(host, local.self()));
     }
 
     @Override

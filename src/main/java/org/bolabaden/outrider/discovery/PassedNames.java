@@ -58,6 +58,7 @@ final class PassedNames {
         Registry registry = now.registry();
         OwnSharing policy = new OwnSharing(
                 new LocalOnlyRules(registry.nameOf(now.settings().node()), registry.discovery(), traefik),
+                new NameOwners(registry, NodeStates.ALL_ALIVE),
                 NodeAddresses.of(now.settings(), registry, resolved),
                 HopRouters.canBeWritten(now.settings().templates()));
         Optional<String> visitors = NodeEdge.find(url, now.settings().traefik(), traefik.entryPoints())
@@ -82,23 +83,29 @@ final class PassedNames {
 
     private static PassFleet fleet(Registry files, HopChoices fleet) {
         Set<String> claimed = fleet.offers().values().stream()
-                .flatMap(said -> said.passed().claims().stream())
-                .map(claim -> claim.name().host())
+                .flatMap(PassedNames::claimedHosts)
                 .collect(Collectors.toSet());
         Map<NodeName, PassFleet.Peer> peers = new TreeMap<>();
         fleet.offers().forEach((node, said) -> peers.put(node, peer(said, claimed, fleet.known())));
         peers.remove(fleet.self());
+        NameOwners owners = new NameOwners(files, NodeStates.ALL_ALIVE);
+        Map<NodeName, Set<String>> refused = new TreeMap<>();
+        fleet.offers()
+                .forEach((node, said) -> refused.put(
+                        node,
+                        claimedHosts(said)
+                                .filter(host -> owners.whyNot(host, node).isPresent())
+                                .collect(Collectors.toSet())));
         return new PassFleet(
                 fleet.self(),
                 fleet.nodes().peers().keySet(),
                 peers,
-                claimed.stream()
-                        .filter(host -> !new NameOwners(files, NodeStates.ALL_ALIVE).isLeftToLabels(host))
-                        .collect(Collectors.toSet()),
-                claimed.stream()
-                        .collect(Collectors.toMap(
-                                host -> host, host -> files.discovery().of(host).nodes())),
+                refused,
                 fleet.nodes().ofAll());
+    }
+
+    private static Stream<String> claimedHosts(NodeOffers said) {
+        return said.passed().claims().stream().map(claim -> claim.name().host());
     }
 
     private static PassFleet.Peer peer(NodeOffers said, Set<String> claimed, KnownHops known) {

@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.ownership;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -48,6 +49,12 @@ public record NameOwners(Registry files, NodeStates nodes) {
         return files.discovery().takes(host)
                 && files.services().values().stream()
                         .noneMatch(service -> service.section() == Section.HTTP && service.isCalled(host));
+    }
+
+    /** Why services.yaml or a node's name keeps that node from the host, whatever the other nodes claim; empty: nothing does. */
+    public Optional<String> whyNot(String host, NodeName node) {
+        return forbidden(Claim.published(host, node, Instant.EPOCH, Optional.empty()))
+                .map(Refusal::reason);
     }
 
     private Optional<Refusal> forbidden(Claim claim) {

@@ -193,6 +193,19 @@ class PassThroughIT {
     }
 
     @Test
+    void theNodeThatServicesYamlNamesGetsTheConnectionsOfAllNodes() {
+        PassedSites.publish(alder, "ledger");
+        PassedSites.awaitServed(fleet, cedar, "ledger", alder);
+        PassedSites.publish(birch, "ledger");
+
+        fleet.services("discovery: {}\nhttp: {ledger.example.org: {nodes: [birch]}}");
+
+        fleet.nodes().forEach(node -> PassedSites.awaitServed(fleet, node, "ledger", birch));
+        Reports.eventually(() -> assertThat(Reports.whyNotServed(cedar, alder, "ledger.example.org"))
+                .contains("services.yaml gives ledger.example.org to birch"));
+    }
+
+    @Test
     @Order(Order.DEFAULT + 1)
     void aTwinTakesOverFromADeadTraefikAndNoNameIsPassedToOneThatIgnoresTheAddress() {
         PassedSites.publish(birch, "queue");
@@ -206,7 +219,9 @@ class PassThroughIT {
 
         // It reads the header, and takes the sender for the visitor.
         birch.traefik()
-                .entryPoints("websecure: {address: ':443', proxyProtocol: {trustedIPs: [192.0.2.1]}}")
+                .entryPoints(
+                        "websecure: {address: ':443', proxyProtocol: {trustedIPs: [192.0.2.1]}}",
+                        "postgres: {address: ':5432'" + TRUSTS)
                 .start();
         PassedSites.awaitReason(alder, "list2", "--entryPoints.websecure.proxyProtocol.trustedIPs=10.99.0.11,");
         Reports.eventually(() -> assertThat(

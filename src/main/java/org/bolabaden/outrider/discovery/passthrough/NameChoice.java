@@ -3,7 +3,6 @@ package org.bolabaden.outrider.discovery.passthrough;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.registry.NodeName;
 
 /**
  * Decides what this node does with the connections for one name. Pure.
@@ -15,11 +14,11 @@ import org.bolabaden.outrider.registry.NodeName;
  */
 record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, OwnNames local, PassFleet fleet) {
 
-    /** An HTTP router gets its host's connections even while its container is down. */
+    /** A TCP router yields to a twin while its container is down, or services.yaml names other nodes. An HTTP router cannot. */
     boolean isServedHere() {
-        return own.filter(claim -> claim.standing() != NameClaim.Standing.DOWN
+        return own.filter(claim -> !(claim.standing() == NameClaim.Standing.DOWN || fleet.isRefused(fleet.self(), name))
                         || claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
-                        || chosen().stream().noneMatch(other -> other.is(NameClaim.Standing.SERVING)))
+                        || others.stream().noneMatch(other -> other.is(NameClaim.Standing.SERVING)))
                 .isPresent();
     }
 
@@ -78,7 +77,7 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
                     "this node's entry point " + at.name()
                             + " has proxyProtocol.insecure, so a visitor could choose his address; use proxyProtocol.trustedIPs");
         }
-        return chosen().stream()
+        return others.stream()
                 .findFirst()
                 .filter(any -> shared().findAny().isEmpty())
                 .map(first -> first.claim().isShared()
@@ -90,16 +89,8 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
     private Stream<Claimant> shared() {
         boolean internal =
                 local.entryPoint(name.port()).filter(PassEntryPoint::isInternal).isPresent();
-        return chosen().stream()
+        return others.stream()
                 .filter(other ->
                         other.claim().isShared() && (internal || !other.claim().internal()));
-    }
-
-    /** {@code nodes:} in services.yaml leaves the other claimants out. */
-    List<Claimant> chosen() {
-        List<NodeName> nodes = fleet.chosen().getOrDefault(name.host(), List.of());
-        return others.stream()
-                .filter(other -> nodes.isEmpty() || nodes.contains(other.node()))
-                .toList();
     }
 }

@@ -34,8 +34,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
     private Optional<Claimant> foreign() {
         return choice.own().isPresent()
                 ? target()
-                : target().or(() -> Stream.concat(choice.chosen().stream(), choice.others().stream())
-                        .findFirst());
+                : target().or(() -> choice.others().stream().findFirst());
     }
 
     /**
@@ -62,7 +61,7 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
                 target().flatMap(Claimant::way).map(PortProofs.Way::address));
     }
 
-    /** An HTTP router outranks all TCP routers, and a twin outranks this node's router whose container is down. */
+    /** An HTTP router outranks all TCP routers, and a twin outranks this node's router that yields to it. */
     private int rank(NameClaim claim) {
         return claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE || choice.own().isPresent()
                 ? Integer.MAX_VALUE
@@ -110,9 +109,6 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
     }
 
     private String lacking() {
-        if (choice.wanted().isEmpty()) {
-            return "none of the nodes that services.yaml names for it has it";
-        }
         Claimant owner = choice.wanted().getFirst();
         if (!isIn(ways.proven(), owner)) {
             return unproven(owner);

@@ -14,16 +14,14 @@ import org.bolabaden.outrider.registry.NodeName;
  *
  * @param members all other nodes of the fleet, heard or not
  * @param peers those that were heard
- * @param withheld the claimed hosts that services.yaml does not leave to discovery
- * @param chosen the nodes that services.yaml names for a claimed host
+ * @param refused the hosts that each node claims, this one too, and that services.yaml or a node's name gives to others
  * @param addresses of all nodes
  */
 public record PassFleet(
         NodeName self,
         Set<NodeName> members,
         Map<NodeName, Peer> peers,
-        Set<String> withheld,
-        Map<String, List<NodeName>> chosen,
+        Map<NodeName, Set<String>> refused,
         List<String> addresses) {
 
     /**
@@ -37,6 +35,10 @@ public record PassFleet(
     public record Peer(
             Optional<Endpoint> edge, PassedOffers offers, Set<String> httpsHosts, String settings, boolean quiet) {}
 
+    boolean isRefused(NodeName node, SniName name) {
+        return refused.getOrDefault(node, Set.of()).contains(name.host());
+    }
+
     Map<NodeName, Leases> leases() {
         Map<NodeName, Leases> all = new TreeMap<>();
         members.forEach(node -> all.put(node, Leases.NONE));
@@ -48,8 +50,8 @@ public record PassFleet(
     Map<SniName, List<Claimant>> claimants() {
         return peers.entrySet().stream()
                 .flatMap(peer -> peer.getValue().offers().claims().stream()
-                        .filter(claim -> claim.standing() != NameClaim.Standing.OWN
-                                && !withheld.contains(claim.name().host()))
+                        .filter(claim ->
+                                claim.standing() != NameClaim.Standing.OWN && !isRefused(peer.getKey(), claim.name()))
                         .map(claim -> new Claimant(peer.getKey(), peer.getValue(), claim)))
                 .sorted(Claimant.FIRST)
                 .collect(Collectors.groupingBy(claimant -> claimant.claim().name()));
