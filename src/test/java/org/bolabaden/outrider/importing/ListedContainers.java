@@ -16,25 +16,25 @@ import java.util.concurrent.Executors;
 import org.bolabaden.outrider.fleet.LoopbackNetwork;
 
 /** As much of Docker's API as Traefik's provider asks for, so that a real Traefik reads the labels. All containers are on loopback. */
-final class ListedContainers implements AutoCloseable {
+public final class ListedContainers implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress(LoopbackNetwork.ADDRESS, 0), 0);
     private final List<HttpExchange> watchers = new CopyOnWriteArrayList<>();
     private volatile Map<String, JsonNode> containers = Map.of();
 
-    ListedContainers() throws IOException {
+    public ListedContainers() throws IOException {
         server.createContext("/", this::answer);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.start();
     }
 
-    String endpoint() {
+    public String endpoint() {
         return "tcp://" + LoopbackNetwork.ADDRESS + ":" + server.getAddress().getPort();
     }
 
     /** Lists these services of a Compose file from now on. */
-    void run(JsonNode services) {
+    public void run(JsonNode services) {
         Map<String, JsonNode> all = new LinkedHashMap<>();
         services.forEachEntry((name, service) -> {
             ObjectNode one = JSON.createObjectNode().put("Id", name).put("Name", "/" + name);
