@@ -62,6 +62,18 @@ record HostOffers(
                         .anyMatch(wide -> wide.at(router.host()).equals(Optional.of(router)));
     }
 
+    /** The same without that node's routes under that rule. */
+    HostOffers without(NodeName node, String rule) {
+        Map<NodeName, List<OfferedRoute>> others = new TreeMap<>(routes);
+        others.put(
+                node,
+                routesOf(node).stream()
+                        .filter(route -> !route.rule().equals(rule))
+                        .toList());
+        others.values().removeIf(List::isEmpty);
+        return new HostOffers(others, home, wide);
+    }
+
     List<OfferedRoute> routesOf(NodeName node) {
         return routes.getOrDefault(node, List.of());
     }

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.discovery;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.ownership.Claim;
 import org.bolabaden.outrider.ownership.Refusal;
@@ -15,6 +16,21 @@ record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusal> refu
                 .filter(refusal -> refusal.kind() == Refusal.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))
                 .flatMap(refusal -> closed(refusal.claim())
                         .map(requests -> new Unserved(requests, refusal.claim().node(), refusal.reason())));
+    }
+
+    /** Removes the routes of other nodes for which this node has no router, so that its other routers make no room for them. */
+    void removeFrom(Map<String, HostOffers> hosts) {
+        refused.stream()
+                .filter(refusal -> !refusal.claim().node().equals(self))
+                .filter(refusal -> switch (refusal.kind()) {
+                    case REPLACED, NODE_NAME -> true;
+                    case NOT_LISTED -> !wouldBeOpened(refusal.claim());
+                    case WRITTEN, CONTESTED -> false;
+                })
+                .map(Refusal::claim)
+                .forEach(claim -> hosts.computeIfPresent(
+                        claim.host(),
+                        (_, host) -> host.without(claim.node(), claim.requests().rule())));
     }
 
     private boolean wouldBeOpened(Claim claim) {

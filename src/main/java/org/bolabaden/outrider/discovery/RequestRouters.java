@@ -59,7 +59,8 @@ record RequestRouters(DiscoveredState state, List<AtHome> home, AskedRequest req
     }
 
     private RequestTaker takerOf(OfferedRoute label) {
-        return shared().filter(route -> label.equals(route.owners().get(self())))
+        return shared().filter(
+                        route -> label.equals(route.asTwin(self()).owners().get(self())))
                 .<RequestTaker>map(route -> new OfService(route.name()))
                 .findFirst()
                 .orElseGet(() ->

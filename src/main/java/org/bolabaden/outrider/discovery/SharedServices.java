@@ -57,16 +57,17 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Re
             return new SharedServices(List.of(), List.of(), List.of(), files);
         }
         HopChoices hops = HopChoices.of(settings, files, known.offers(), known.hops());
-        Map<String, HostOffers> hosts = HostOffers.byHost(hops.self(), hops.offers());
+
         NameOwners owners = new NameOwners(files, known.nodes());
         SharedRoutes all = SharedRoutes.of(hops.offers(), owners, now);
+        RefusedClaims refused = new RefusedClaims(hops.self(), all.routes(), all.refused());
+        Map<String, HostOffers> hosts = HostOffers.byHost(hops.self(), hops.offers());
+        refused.removeFrom(hosts);
         TcpNames tcp = TcpNames.of(hops.self(), hops.offers(), hosts);
         List<Unserved> yielded = new ArrayList<>();
         Map<ServiceName, Service> discovered = new LinkedHashMap<>();
         List<SharedRoute> routes = new ArrayList<>();
-        List<Unserved> unserved = new ArrayList<>(new RefusedClaims(hops.self(), all.routes(), all.refused())
-                .unserved()
-                .toList());
+        List<Unserved> unserved = new ArrayList<>(refused.unserved().toList());
         for (SharedRoute shared : all.routes()) {
             List<RouteLeg> legs = new ArrayList<>();
             tcp.unserved(hops.self(), shared).forEach(yielded::add);
