@@ -29,7 +29,6 @@ import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.overview.CauseSource;
 import org.bolabaden.outrider.ownership.HeardClaims;
-import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeName;
@@ -60,6 +59,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
     private final DrainedContainers drained =
             new DrainedContainers(() -> running().registry());
     private final SilentNodes silent = new SilentNodes();
+    private final MoveWatch moves = new MoveWatch();
     private final OwnerWatch owners;
     private final LastResult<DiscoveryStatus> status = new LastResult<>();
     private final Worker worker;
@@ -80,7 +80,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
     // Of the worker.
     private final LinkWatch links;
     private Map<NodeName, NodeOffers> written;
-    private SharedServices.Known claimed;
+    private List<Object> claimsMadeOf = List.of();
     private final LastResult<HopChoices> choices = new LastResult<>();
     private final LastResult<Set<NodeName>> peers = new LastResult<>();
     private final LastResult<Map<NodeName, LinkWatch.Other>> linked = new LastResult<>();
@@ -108,8 +108,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
         this.disk = KnownOffers.in(stateDirectory);
         this.kept =
                 new StateFile(events, "after a restart, services of nodes that are out of reach would not be known");
-        this.offersByNode = read(events);
-        this.written = offersByNode;
+        this.written = read(events);
         Configuration now = files.get();
         NodeName self = now.registry().nameOf(now.settings().node());
         this.worker = new Worker(
@@ -120,6 +119,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
                 this::turn,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
         this.owners = new OwnerWatch(stateDirectory, events, clock, worker::wake);
+        this.offersByNode = owners.underPresentName(self, written);
         this.prover = new HopProver(files, () -> offersByNode, stateDirectory, worker::wake, events);
         this.offers = new OwnOffers(
                 Optional.ofNullable(offersByNode.get(self)),
@@ -144,7 +144,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
                     passed.through().ask(api);
                 });
         this.merged = merge(now, known(now), Optional.empty());
-        this.claimed = merged.known();
+
         this.claims = RouteClaims.heard(now.settings(), now.registry(), merged.known(), clock.instant());
     }
 
@@ -184,7 +184,8 @@ public final class DiscoveryStage implements Stage, CauseSource {
 
     @Override
     public List<Cause> causes(Instant now) {
-        return owners.causes(merged, now);
+        return Stream.concat(owners.causes(merged, now).stream(), moves.causes(now).stream())
+                .toList();
     }
 
     /** Has Traefik asked about these, as far as they are containers of this node. */
@@ -223,13 +224,14 @@ public final class DiscoveryStage implements Stage, CauseSource {
 
     /** Without its copy of the authorities HAProxy would refuse its whole file, so there is no PROXY hop then. */
     private SharedServices.Known known(Configuration now) {
-        KnownHops hops = prover.known();
+        NodeMoves moved = moves.follow(now, offersByNode, prover.known(), clock.instant());
+        KnownHops hops = moved.hops();
         return new SharedServices.Known(
-                offersByNode,
+                moved.offers(),
                 offers.seen().containers(),
                 authoritiesFault.isEmpty() ? hops : hops.withoutKey(),
                 authorities.text(now.settings()),
-                new NodeStates(owners.dead(), Map.of()));
+                MoveWatch.states(moved, owners.dead()));
     }
 
     private DiscoveredState merge(Configuration now, SharedServices.Known known, Optional<DiscoveredState> before) {
@@ -362,7 +364,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
             // Before the file: Traefik asks for a certificate as soon as it has a name.
             shareChallenges(now.settings());
             owners.look(now, contact.get(), merged.choices().offers());
-            boolean other = followClaims(now);
+            boolean other = followClaims(files.get());
             other |= remerge(files.get());
             watcher.run();
             // The first files wait for the nodes, and only a new plan ends that wait.
@@ -387,8 +389,9 @@ public final class DiscoveryStage implements Stage, CauseSource {
     /** Returns true if a name has passed between Traefik's labels and Outrider's own, whose services come with the files. */
     private boolean followClaims(Configuration now) {
         SharedServices.Known known = known(now);
-        if (!known.equals(claimed) || claims.claims().stream().anyMatch(claim -> !claim.runs())) {
-            claimed = known;
+        List<Object> input = List.of(now, known);
+        if (!input.equals(claimsMadeOf) || claims.claims().stream().anyMatch(claim -> !claim.runs())) {
+            claimsMadeOf = input;
             HeardClaims next = RouteClaims.heard(now.settings(), now.registry(), known, clock.instant());
             claims = next.equals(claims) ? claims : next;
         }

@@ -58,6 +58,16 @@ public record NodeOffers(
         return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
     }
 
+    /** The same at another edge. */
+    NodeOffers at(URI otherEdge, Optional<URI> otherPlainEdge) {
+        return new NodeOffers(otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed);
+    }
+
+    /** The same with its edge alone, and nothing to serve. */
+    NodeOffers withoutRoutes() {
+        return new NodeOffers(edge, plainEdge, entryPoints, List.of(), List.of(), List.of(), readTimeout, facts);
+    }
+
     /** The URL of the entry point for that scheme; empty: the node has none. */
     Optional<URI> edge(EdgeScheme scheme) {
         return Stream.concat(plainEdge.stream(), Stream.of(edge))

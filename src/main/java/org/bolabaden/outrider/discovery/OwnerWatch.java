@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.files.StateFile;
@@ -48,9 +49,11 @@ final class OwnerWatch {
         this.pools = new NewPools(written.pools());
     }
 
-    /** What this node was called when the file was written last. */
-    Optional<NodeName> formerSelf() {
-        return written.self();
+    /** The words from the disk. If this node has been renamed since, its own routes keep their age. */
+    Map<NodeName, NodeOffers> underPresentName(NodeName self, Map<NodeName, NodeOffers> stored) {
+        Map<NodeName, NodeOffers> words = new TreeMap<>(stored);
+        written.self().map(words::remove).ifPresent(own -> words.put(self, own));
+        return words;
     }
 
     Map<NodeName, Instant> dead() {

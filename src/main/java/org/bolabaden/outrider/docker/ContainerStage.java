@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.docker.NodeContainers.NotReached;
@@ -25,6 +24,7 @@ import org.bolabaden.outrider.ownership.HeardClaims;
 import org.bolabaden.outrider.process.SocketOwners;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.DiscoverySettings;
+import org.bolabaden.outrider.registry.Node;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.PeerList;
 import org.bolabaden.outrider.registry.Registry;
@@ -55,8 +55,13 @@ public final class ContainerStage implements Stage, CauseSource {
      * What containers say.
      *
      * @param withheld hosts and routers that are this node's own
+     * @param nodes the entries of services.yaml by which the nodes are named here
      */
-    private record Words(KnownContainers known, List<String> withheld) {}
+    private record Words(KnownContainers known, List<String> withheld, Map<NodeName, Node> nodes) {
+        Map<NodeName, List<PublishedService>> services(Registry now) {
+            return RenamedNodes.carry(known.services(), nodes, now.nodes());
+        }
+    }
 
     private record Merged(Configuration files, Words words, HeardClaims traefik, Configuration running) {
         boolean isOf(Configuration otherFiles, Words otherWords, HeardClaims otherClaims) {
@@ -83,8 +88,8 @@ public final class ContainerStage implements Stage, CauseSource {
                 this::turn,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
         this.docker = new DockerStage(this::heard, this::knownHere, events, clock);
-        this.words = new Words(read(events), List.of());
         Configuration now = files.get();
+        this.words = new Words(read(events), List.of(), now.registry().nodes());
         this.merged = new Merged(now, words, HeardClaims.NONE, merge(now, words, HeardClaims.NONE, now.at()));
     }
 
@@ -144,7 +149,7 @@ public final class ContainerStage implements Stage, CauseSource {
                         Withheld.from(own, latest.withheld()),
                         self,
                         latest.known().ports())
-                .with(latest.known().services(), traefik);
+                .with(latest.services(own), traefik);
         return all.equals(own) ? now : new Configuration(now.settings(), all, at);
     }
 
@@ -197,14 +202,15 @@ public final class ContainerStage implements Stage, CauseSource {
 
     private Duration turn() {
         Configuration now = files.get();
-        Map<NodeName, List<PublishedService>> all = new TreeMap<>(words.known().services());
+        Map<NodeName, List<PublishedService>> all = words.services(now.registry());
         all.putAll(new HeardContainers(heard.get()).understood());
         all.keySet().retainAll(PeerList.of(now.settings(), now.registry()).keySet());
         all.put(now.registry().nameOf(now.settings().node()), own());
         all.values().removeIf(List::isEmpty);
         Words latest = new Words(
                 new KnownContainers(all, ports(all)),
-                withheld.with(docker.seen().map(NodeContainers::withheld).orElse(Set.of()), clock.instant()));
+                withheld.with(docker.seen().map(NodeContainers::withheld).orElse(Set.of()), clock.instant()),
+                now.registry().nodes());
         if (!latest.equals(words) || kept.isBehind()) {
             words = latest;
             kept.write(() -> latest.known().write(stateDirectory));

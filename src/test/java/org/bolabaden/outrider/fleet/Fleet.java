@@ -100,6 +100,11 @@ public final class Fleet implements AutoCloseable {
         String listed = nodes.stream()
                 .map(node -> "%s: {address: %s}".formatted(node.name(), node.privateAddress()))
                 .collect(Collectors.joining(", "));
+        services(listed, yaml);
+    }
+
+    /** The same with those entries in place of the nodes' own. */
+    void services(String listed, String yaml) {
         try {
             Path next = Files.writeString(
                     directory.resolve("services.next"), "version: 1\nnodes: {%s}\n%s\n".formatted(listed, yaml));

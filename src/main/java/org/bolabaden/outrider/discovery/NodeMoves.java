@@ -1,0 +1,141 @@
+package org.bolabaden.outrider.discovery;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.bolabaden.outrider.discovery.ways.KnownHops;
+import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.registry.NodeName;
+
+/**
+ * Keeps the way to a node that is renamed or gets another address, until the new way is proven. Immutable and pure.
+ *
+ * <p>Such a change reaches services.yaml on each node and the node's own watcher.yaml at different times. In between, the node's edge does
+ * not match its entry, or its Outrider is not heard. A renamed node is recognised by its address. Both its names are in HAProxy's file for a
+ * while, since Traefik's file names HAProxy's backends and the two files do not change at once.
+ *
+ * @param ways the last way to each node that was in order, under the name that the node had then
+ * @param held since when requests go by a way that is no longer the node's present one
+ * @param left since when a former name gets no requests
+ * @param offers what the nodes say, at the ways that requests take
+ * @param hops what is proven, with the ways that are held
+ * @param renamed the new name of each node that still gets requests under its former one
+ */
+record NodeMoves(
+        Map<NodeName, ProvenWay> ways,
+        Map<NodeName, Instant> held,
+        Map<NodeName, Instant> left,
+        Map<NodeName, NodeOffers> offers,
+        KnownHops hops,
+        Map<NodeName, NodeName> renamed) {
+    static final NodeMoves NONE = new NodeMoves(Map.of(), Map.of(), Map.of(), Map.of(), KnownHops.NOTHING, Map.of());
+
+    /** The former address may be given to another machine. */
+    static final Duration LONGEST_HOLD = Duration.ofMinutes(10);
+
+    private static final Duration OVERLAP = Duration.ofMinutes(1);
+
+    /** Whether time alone changes nothing. */
+    boolean isAtRest() {
+        return held.isEmpty() && left.isEmpty();
+    }
+
+    /**
+     * The next one.
+     *
+     * @param said what each node said last, this one too
+     * @param proven what the prover knows of the present ways
+     */
+    NodeMoves after(Configuration files, Map<NodeName, NodeOffers> said, KnownHops proven, Instant now) {
+        Step step = new Step(files, said, proven, now);
+        ways.values().forEach(way -> {
+            if (step.peers.peers().containsKey(way.node())) {
+                step.ofPeer(way);
+            } else {
+                step.successor(way).ifPresent(name -> step.ofRenamed(way, name));
+            }
+        });
+        return new NodeMoves(step.nextWays, step.nextHeld, step.nextLeft, step.words, step.nextHops, step.names);
+    }
+
+    private final class Step {
+        private final Map<NodeName, ProvenWay> present = new TreeMap<>();
+        private final Map<NodeName, ProvenWay> nextWays = new TreeMap<>();
+        private final Map<NodeName, Instant> nextHeld = new HashMap<>();
+        private final Map<NodeName, Instant> nextLeft = new HashMap<>();
+        private final Map<NodeName, NodeName> names = new HashMap<>();
+        private final Map<NodeName, NodeOffers> words;
+        private final NodeAddresses peers;
+        private final Instant now;
+        private KnownHops nextHops;
+
+        Step(Configuration files, Map<NodeName, NodeOffers> said, KnownHops proven, Instant now) {
+            HopChoices choices = HopChoices.of(files.settings(), files.registry(), said, proven);
+            this.peers = choices.nodes();
+            this.words = new TreeMap<>(said);
+            this.nextHops = proven;
+            this.now = now;
+            choices.offers().forEach((node, word) -> present.put(node, ProvenWay.of(node, word, proven)));
+            present.keySet().retainAll(peers.peers().keySet());
+            nextWays.putAll(present);
+        }
+
+        void ofPeer(ProvenWay old) {
+            NodeName node = old.node();
+            Optional<ProvenWay> fresh = Optional.ofNullable(present.get(node));
+            if (fresh.filter(old::leadsToTheSamePlaceAs).isPresent()) {
+                nextWays.put(node, fresh.get().orProvenAs(old));
+            } else if (words.containsKey(node)
+                    && !old.proofs().isEmpty()
+                    && fresh.filter(way -> way.canReplace(old)).isEmpty()
+                    && !isOver(held, node, LONGEST_HOLD)) {
+                nextHeld.put(node, held.getOrDefault(node, now));
+                keep(old, old.carrying(words.getOrDefault(node, old.said())));
+            }
+        }
+
+        /** The new node at the way's address. One that had a way of its own beside that way is another node. */
+        Optional<NodeName> successor(ProvenWay old) {
+            Set<NodeName> earlier =
+                    held.containsKey(old.node()) || left.containsKey(old.node()) ? Set.of() : ways.keySet();
+            return peers.peers().entrySet().stream()
+                    .filter(peer ->
+                            !earlier.contains(peer.getKey()) && !Collections.disjoint(peer.getValue(), old.addresses()))
+                    .map(Map.Entry::getKey)
+                    .findFirst();
+        }
+
+        /** While the node is not heard under its new name, its last word holds as that of any silent node does. */
+        void ofRenamed(ProvenWay old, NodeName name) {
+            NodeName former = old.node();
+            Optional<ProvenWay> fresh = Optional.ofNullable(present.get(name));
+            boolean done = left.containsKey(former)
+                    || fresh.filter(way -> way.canReplace(old) || isOver(held, former, LONGEST_HOLD))
+                            .isPresent();
+            if (!done) {
+                nextHeld.put(former, held.getOrDefault(former, now));
+                names.put(former, name);
+                keep(old, old.carrying(fresh.map(ProvenWay::said).orElse(old.said())));
+                words.computeIfPresent(name, (_, word) -> word.withoutRoutes());
+            } else if (!isOver(left, former, OVERLAP)) {
+                nextLeft.put(former, left.getOrDefault(former, now));
+                keep(old, old.said().withoutRoutes());
+            }
+        }
+
+        private void keep(ProvenWay old, NodeOffers word) {
+            nextWays.put(old.node(), new ProvenWay(old.node(), word, old.addresses(), old.proofs(), old.through()));
+            words.put(old.node(), word);
+            nextHops = old.in(nextHops);
+        }
+
+        private boolean isOver(Map<NodeName, Instant> since, NodeName node, Duration longest) {
+            return since.getOrDefault(node, now).plus(longest).isBefore(now);
+        }
+    }
+}

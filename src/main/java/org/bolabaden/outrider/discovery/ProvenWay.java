@@ -1,0 +1,89 @@
+package org.bolabaden.outrider.discovery;
+
+import java.net.InetAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.discovery.ways.HopProof;
+import org.bolabaden.outrider.discovery.ways.KnownHops;
+import org.bolabaden.outrider.discovery.ways.NodeDoor;
+import org.bolabaden.outrider.names.HostResolver;
+import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.NodeName;
+
+/**
+ * How this node reaches another one at one moment: its name, its edge, and what is proven of the way there. Immutable and pure.
+ *
+ * @param addresses of its edge
+ * @param through the entry points that this node reaches through its HAProxy
+ */
+record ProvenWay(
+        NodeName node,
+        NodeOffers said,
+        List<InetAddress> addresses,
+        Map<NodeDoor, HopProof> proofs,
+        Set<NodeDoor> through) {
+    /** With the proofs that were made at the edge's present address. */
+    static ProvenWay of(NodeName node, NodeOffers said, KnownHops hops) {
+        List<InetAddress> addresses = NodeAddresses.addresses(Stream.of(host(said)), hops.resolved());
+        Set<String> texts = addresses.stream().map(HostResolver::text).collect(Collectors.toSet());
+        Map<NodeDoor, HopProof> proofs = new TreeMap<>(hops.proofs());
+        proofs.entrySet()
+                .removeIf(proof -> !proof.getKey().node().equals(node)
+                        || !texts.contains(proof.getValue().address().host()));
+        Set<NodeDoor> through = new HashSet<>(hops.through());
+        through.retainAll(proofs.keySet());
+        return new ProvenWay(node, said, addresses, proofs, through);
+    }
+
+    private static String host(NodeOffers said) {
+        return Endpoint.of(said.edge()).host();
+    }
+
+    boolean leadsToTheSamePlaceAs(ProvenWay other) {
+        return said.edge().equals(other.said.edge()) && Set.copyOf(addresses).equals(Set.copyOf(other.addresses));
+    }
+
+    /** The prover may drop its proofs a moment before the change that causes it is seen here. */
+    ProvenWay orProvenAs(ProvenWay earlier) {
+        return proofs.isEmpty() ? new ProvenWay(node, said, addresses, earlier.proofs, earlier.through) : this;
+    }
+
+    /** Whether requests can change over from the other way: this one is tried, and HAProxy has it if it is to carry them. */
+    boolean canReplace(ProvenWay old) {
+        return !addresses.isEmpty()
+                && old.proofs.keySet().stream()
+                        .filter(door -> said.edge(door.scheme()).isPresent())
+                        .allMatch(door -> isReady(new NodeDoor(node, door.scheme()), old.through.contains(door)));
+    }
+
+    private boolean isReady(NodeDoor door, boolean byHaproxy) {
+        return Optional.ofNullable(proofs.get(door))
+                .filter(proof -> !byHaproxy || !proof.carries() || through.contains(door))
+                .isPresent();
+    }
+
+    /** What the node says now, at this way's edge. */
+    NodeOffers carrying(NodeOffers latest) {
+        return latest.at(said.edge(), said.plainEdge());
+    }
+
+    /** Those hops with this way in place of the node's present one. The node's name stands for the addresses, so its edge is accepted. */
+    KnownHops in(KnownHops hops) {
+        Map<String, List<InetAddress>> resolved = new TreeMap<>(hops.resolved());
+        resolved.put(node.value(), addresses);
+        resolved.put(host(said), addresses);
+        Map<NodeDoor, HopProof> allProofs = new TreeMap<>(hops.proofs());
+        allProofs.keySet().removeIf(door -> door.node().equals(node));
+        allProofs.putAll(proofs);
+        Set<NodeDoor> allThrough = new HashSet<>(hops.through());
+        allThrough.removeIf(door -> door.node().equals(node));
+        allThrough.addAll(through);
+        return new KnownHops(hops.key(), resolved, allProofs, hops.listener(), allThrough, hops.faults());
+    }
+}
