@@ -19,10 +19,10 @@ final class OverviewText {
         terminal.say(terminal.strong(signed(terminal, overview.condition(), overview.headline())));
     }
 
-    /** So many of them at the most; drains are told by themselves. */
+    /** So many of them at the most, with the notes on what is well last; drains are told by themselves. */
     static void printCauses(Terminal terminal, OverviewJson overview, int most) {
         List<Cause> causes = overview.causes().stream()
-                .filter(cause -> cause.condition().isBad())
+                .filter(cause -> cause.condition().isBad() || cause.condition() == Condition.WELL)
                 .toList();
         causes.stream().limit(most).forEach(cause -> {
             terminal.say(signed(terminal, cause.condition(), cause.sentence()) + ", for "

@@ -363,7 +363,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
             keepAuthorities(now.settings());
             // Before the file: Traefik asks for a certificate as soon as it has a name.
             shareChallenges(now.settings());
-            owners.look(now, contact.get(), merged.choices().offers());
+            owners.look(merged, contact.get());
             boolean other = followClaims(files.get());
             other |= remerge(files.get());
             watcher.run();

@@ -31,6 +31,7 @@ final class OwnerWatch {
     private volatile NewPools pools;
 
     // Of discovery's worker.
+    private final LastResult<Map<NodeName, DeadNodes.Sign>> lastSigns = new LastResult<>();
     private OwnersFile written;
     private Optional<Set<String>> moved = Optional.empty();
 
@@ -60,12 +61,17 @@ final class OwnerWatch {
         return dead.all();
     }
 
-    /**
-     * Looks for signs of life of the silent nodes. Never blocks.
-     *
-     * @param accepted what the nodes say whose edge is their own
-     */
-    void look(Configuration files, NodeContact contact, Map<NodeName, NodeOffers> accepted) {
+    /** Looks for signs of life of the silent nodes. Never blocks. */
+    void look(DiscoveredState state, NodeContact contact) {
+        dead.look(
+                contact,
+                lastSigns.of(
+                        List.of(state),
+                        () -> signs(state.files(), state.choices().offers())));
+    }
+
+    /** An edge that is not the node's own is not asked. */
+    private static Map<NodeName, DeadNodes.Sign> signs(Configuration files, Map<NodeName, NodeOffers> accepted) {
         Map<NodeName, DeadNodes.Sign> signs = new HashMap<>();
         PeerList.of(files.settings(), files.registry())
                 .forEach((node, url) -> signs.put(
@@ -73,7 +79,7 @@ final class OwnerWatch {
                         Optional.ofNullable(accepted.get(node))
                                 .map(said -> new DeadNodes.Sign(Endpoint.of(said.edge()), false))
                                 .orElseGet(() -> new DeadNodes.Sign(Endpoint.of(url), true))));
-        dead.look(contact, signs);
+        return signs;
     }
 
     /** Tells what is new in that state, and writes the file if it has to. */

@@ -21,7 +21,10 @@ record Headline(Condition condition, String text) {
         if (!down.isEmpty()) {
             return new Headline(Condition.DOWN, are(words, down) + " down" + because(causes, down));
         }
-        Optional<Cause> worst = causes.stream().findFirst();
+        // A note on something that is well stands below the headline.
+        Optional<Cause> worst = causes.stream()
+                .filter(cause -> cause.condition() != Condition.WELL)
+                .findFirst();
         if (worst.filter(cause -> cause.condition() == Condition.DOWN).isPresent()) {
             return new Headline(Condition.DOWN, worst.get().title());
         }

@@ -157,8 +157,7 @@ class OwnersIT {
     @Test
     void aSecondCopyWithoutAWordIsToldOnce() {
         run(birch, "wiki", "wiki", OPEN, birch.service("wiki"));
-        eventually(() -> assertThat(alder.outrider().get("/api/v1/status").body())
-                .contains("wiki.example.org has become a pool"));
+        Reports.awaitOutput(alder, "status", "wiki.example.org has become a pool", "one-at-a-time");
 
         birch.unlabel("wiki");
         awaitAnswers("cedar", "wiki", birch);
