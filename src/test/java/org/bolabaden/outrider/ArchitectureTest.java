@@ -67,7 +67,7 @@ class ArchitectureTest {
         map.put(
                 "peers",
                 imports(
-                        "certificates docker discovery http files redis secret tls names drain probe health registry observe"));
+                        "distribution certificates docker discovery http files redis secret tls names drain probe health registry observe"));
         map.put("dns", imports("http secret registry observe"));
         map.put("plan", imports("drain sentinel health registry observe"));
         map.put("render", imports("files secret plan process registry observe"));

@@ -104,7 +104,7 @@ class ReadAccess {
                                 || path.startsWith("/api/v1/primaries/")
                                 || path.equals("/api/v1/certificates/renewals")
                                 || path.equals("/api/v1/reload")
-                        : path.equals(PeersResource.LOCAL) || path.startsWith(Seal.PATH));
+                        : path.equals(PeersResource.LOCAL) || path.startsWith(Seal.PATH) || path.equals(Seal.REGISTRY));
     }
 
     private void accept(HttpServerRequest request, Runnable allowed) {

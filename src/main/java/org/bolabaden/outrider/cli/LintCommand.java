@@ -138,7 +138,7 @@ final class LintCommand extends JsonCommand {
                         .map(doubt -> setting + ": " + doubt)
                         .toList()));
         warn(files.conflicts().stream()
-                .map(copy -> copy + " is a conflict copy of Syncthing and is not read: two nodes changed the same file;"
+                .map(copy -> copy + " is a conflict copy and is not read: two nodes changed the same file;"
                         + " merge them, then delete the copy")
                 .toList());
         Plan plan = HealthSource.of(registry, Optional.empty()).plan(settings, registry, Drains.NONE);

@@ -143,6 +143,11 @@ public final class DistributionStage implements Stage {
         return settings.method().writesUnderUs() ? Patience.TRANSFERRED : Patience.PLAIN;
     }
 
+    /** Whether the registry travels between peers. */
+    public boolean isByPeers() {
+        return settings.method() == DistributionSettings.Method.PEERS;
+    }
+
     public DistributionStatus status() {
         Optional<Pull.Here> here = settings.git().flatMap(git -> pull.here());
         return new DistributionStatus(
@@ -261,7 +266,7 @@ public final class DistributionStage implements Stage {
                     now.isEmpty()
                             ? Event.info("registry_conflict_ended").reason("no conflict copy is left")
                             : Event.warn("registry_conflict")
-                                    .reason(now + ": two nodes changed the same file, and Syncthing set this one aside;"
+                                    .reason(now + ": two nodes changed the same file, and this one was set aside;"
                                             + " it is not read, put together what belongs together and delete it"));
         }
         conflicts = now;

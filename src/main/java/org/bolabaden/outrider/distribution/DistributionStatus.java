@@ -13,7 +13,7 @@ import org.bolabaden.outrider.registry.DistributionSettings.Method;
  * @param commit whose files are here: what runs is of it, unless the registry says that it is broken, held or rolled back
  * @param fetchedAt when that commit was fetched
  * @param remoteError why no newer one can be had; empty: the last look at the repository went well
- * @param conflicts what Syncthing set aside, because two nodes changed the same file
+ * @param conflicts what Syncthing or a peer's edition set aside, because two nodes changed the same file
  */
 public record DistributionStatus(
         Method method,

@@ -80,6 +80,28 @@ public final class AtomicFile {
         return prepare(file, content, old -> PRIVATE);
     }
 
+    /**
+     * Replaces or makes a file that people edit too, with the mode of {@code like} where that exists. An editor that runs as root may have
+     * made the file root's; it then becomes this user's.
+     *
+     * @throws IOException when the directory cannot be written, or the disk is full; the old file is untouched
+     */
+    public static void replaceUsersFile(Path file, byte[] content, Path like) throws IOException {
+        Set<PosixFilePermission> mode = Files.exists(like) ? Files.getPosixFilePermissions(like) : READABLE;
+        Path target = target(file);
+        try (Pending pending = new Pending(
+                Files.createTempFile(directory(target), "." + target.getFileName() + MARK, SUFFIX), target)) {
+            write(pending.path(), content);
+            try {
+                keepOwner(like, pending.path());
+            } catch (FileSystemException notOursToGive) {
+                // The content matters more than the owner, and the mode still says who may read it.
+            }
+            Files.setPosixFilePermissions(pending.path(), mode);
+            pending.commit();
+        }
+    }
+
     private static Pending prepare(
             Path file, byte[] content, Function<Optional<Set<PosixFilePermission>>, Set<PosixFilePermission>> mode)
             throws IOException {

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.drain.RemainingSessions;
 import org.bolabaden.outrider.health.BackendHealth;
 import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.Edition;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Registry;
 
@@ -36,6 +37,7 @@ import org.bolabaden.outrider.registry.Registry;
  * @param deadProxies why each of its proxies that it holds for dead is, by name
  * @param vouched the keys of its routes whose containers it watches and finds well
  * @param certificates the certificates that it holds; empty: it has no {@code certificates:}
+ * @param edition the registry that it offers to its peers; empty: its distribution.yaml has not {@code method: peers}
  */
 public record NodeReport(
         NodeName node,
@@ -52,7 +54,8 @@ public record NodeReport(
         List<PublishedService> containers,
         Map<String, String> deadProxies,
         Set<String> vouched,
-        Optional<CertificateReport> certificates) {
+        Optional<CertificateReport> certificates,
+        Optional<Edition> edition) {
     public NodeReport {
         containers = List.copyOf(containers);
         notUp = Map.copyOf(notUp);
@@ -87,6 +90,7 @@ public record NodeReport(
                 List.of(),
                 Map.of(),
                 Set.of(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -116,7 +120,8 @@ public record NodeReport(
                 published,
                 dead,
                 vouched,
-                certificates);
+                certificates,
+                edition);
     }
 
     /** The same, with the certificates that it holds. */
@@ -136,7 +141,29 @@ public record NodeReport(
                 containers,
                 deadProxies,
                 vouched,
-                held);
+                held,
+                edition);
+    }
+
+    /** The same, with the edition of the registry that it offers. */
+    public NodeReport publishing(Optional<Edition> offered) {
+        return new NodeReport(
+                node,
+                software,
+                registry,
+                loaded,
+                isolated,
+                backends,
+                notUp,
+                drains,
+                left,
+                sees,
+                offers,
+                containers,
+                deadProxies,
+                vouched,
+                certificates,
+                offered);
     }
 
     /** The same, with the routes that it vouches for. */
@@ -156,7 +183,8 @@ public record NodeReport(
                 containers,
                 deadProxies,
                 routes,
-                certificates);
+                certificates,
+                edition);
     }
 
     /**
@@ -226,7 +254,8 @@ public record NodeReport(
                 containers,
                 deadProxies,
                 vouched,
-                certificates);
+                certificates,
+                edition);
     }
 
     /**
@@ -259,7 +288,8 @@ public record NodeReport(
                 containers,
                 deadProxies,
                 vouched,
-                certificates);
+                certificates,
+                edition);
     }
 
     /** The same, of the node by the name that is known here. */
@@ -279,6 +309,7 @@ public record NodeReport(
                 containers,
                 deadProxies,
                 vouched,
-                certificates);
+                certificates,
+                edition);
     }
 }

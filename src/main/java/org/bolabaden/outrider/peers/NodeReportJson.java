@@ -33,6 +33,7 @@ import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.observe.Worded;
 import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.Edition;
 import org.bolabaden.outrider.registry.NodeName;
 
 /** A {@link NodeReport} as JSON: what {@code /api/v1/local} answers. */
@@ -45,6 +46,7 @@ public final class NodeReportJson {
     private static final String CONTAINERS = "containers";
     private static final String DEAD_PROXIES = "dead_proxies";
     private static final String VOUCHED = "vouched";
+    private static final String EDITION = "edition";
     private static final String CERTIFICATES = "certificates";
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -87,6 +89,7 @@ public final class NodeReportJson {
         view.vouched().stream()
                 .sorted()
                 .forEach(route -> root.withArrayProperty(VOUCHED).add(route));
+        view.edition().ifPresent(edition -> root.put(EDITION, edition.toString()));
         view.certificates().ifPresent(held -> CertificateReportJson.write(held, root.putObject(CERTIFICATES)));
         return root.toString().getBytes(StandardCharsets.UTF_8);
     }
@@ -133,7 +136,8 @@ public final class NodeReportJson {
                                 proxy -> proxy,
                                 proxy -> text(root.path(DEAD_PROXIES).path(proxy)))),
                 bounded(root.path(VOUCHED)).valueStream().map(JsonNode::asText).collect(Collectors.toUnmodifiableSet()),
-                CertificateReportJson.read(root.path(CERTIFICATES)));
+                CertificateReportJson.read(root.path(CERTIFICATES)),
+                Edition.read(root.path(EDITION).asText()));
     }
 
     private static String text(JsonNode node) {

@@ -7,19 +7,22 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.certificates.CertificatePeers;
 import org.bolabaden.outrider.certificates.PeerCertificates;
+import org.bolabaden.outrider.distribution.editions.EditionPeers;
 import org.bolabaden.outrider.http.HttpCaller;
 import org.bolabaden.outrider.names.HostResolver;
 import org.bolabaden.outrider.peers.proof.PeerKey;
 import org.bolabaden.outrider.peers.proof.Question;
 import org.bolabaden.outrider.peers.proof.Seal;
+import org.bolabaden.outrider.registry.Edition;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
 
-/** Asks peers for certificates with their keys; {@link Seal} protects them. Also where a store carries all else, they come directly. */
-public final class SealedFetch implements CertificatePeers {
+/** Asks peers for certificates with their keys, and for the registry; {@link Seal} protects them. Also where a store carries all else, they come directly. */
+public final class SealedFetch implements CertificatePeers, EditionPeers {
     private static final int OK = 200;
     private static final int NOT_AUTHORIZED = 401;
     // The first exchange of a process loads the ciphers on both sides.
@@ -58,12 +61,30 @@ public final class SealedFetch implements CertificatePeers {
 
     @Override
     public String fetch(NodeName peer, String fingerprint) throws IOException, InterruptedException {
+        return sealed(peer, Seal.PATH + fingerprint, fingerprint);
+    }
+
+    @Override
+    public Map<NodeName, Edition> editions() {
+        Map<NodeName, Edition> all = new TreeMap<>();
+        peers.fleet().members().stream()
+                .filter(Peer::answersDirectly)
+                .forEach(peer ->
+                        peer.view().flatMap(NodeReport::edition).ifPresent(edition -> all.put(peer.node(), edition)));
+        return all;
+    }
+
+    @Override
+    public String fetchEdition(NodeName peer) throws IOException, InterruptedException {
+        return sealed(peer, Seal.REGISTRY, Seal.REGISTRY);
+    }
+
+    private String sealed(NodeName peer, String path, String what) throws IOException, InterruptedException {
         NodeSettings now = settings.get();
         Seal seal = new Seal();
-        PeerKey key =
-                Seal.keyOf(peers.token().keyForCertificates(now.peers().tokenFile()), fingerprint, seal.publicKey());
+        PeerKey key = Seal.keyOf(peers.token().keyForCertificates(now.peers().tokenFile()), what, seal.publicKey());
         URI base = peers.fleet().of(peer).map(Peer::url).orElseThrow(() -> new IOException(peer + " is no peer"));
-        String url = base.toString().replaceFirst("/+$", "") + Seal.PATH + fingerprint;
+        String url = base.toString().replaceFirst("/+$", "") + path;
         NodeSettings.Peers how = now.peers().showing(now.clientCredentials());
         try (PeerClient client = new PeerClient(vertx, names, how, DEADLINE, look -> {})) {
             PeerClient.Answer first = ask(client, url, Map.of());

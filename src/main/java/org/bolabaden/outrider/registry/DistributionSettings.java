@@ -17,6 +17,7 @@ public record DistributionSettings(Method method, Optional<Git> git) {
 
     /** The ways of distribution. */
     public enum Method {
+        PEERS,
         GIT,
         RSYNC,
         SYNCTHING,

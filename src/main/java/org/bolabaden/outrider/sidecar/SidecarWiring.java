@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import org.bolabaden.outrider.certificates.order.AuthorityClock;
 import org.bolabaden.outrider.certificates.order.OrderStage;
 import org.bolabaden.outrider.discovery.DiscoveryStage;
 import org.bolabaden.outrider.distribution.DistributionStage;
+import org.bolabaden.outrider.distribution.editions.EditionStage;
 import org.bolabaden.outrider.dns.update.PublicRecords;
 import org.bolabaden.outrider.docker.ContainerStage;
 import org.bolabaden.outrider.drain.ClockSteps;
@@ -205,6 +207,13 @@ class SidecarWiring {
         haproxy.filter(stage -> upgraded).ifPresent(stage -> stage.applier().upgraded());
 
         AuthorityClock certificateTime = new AuthorityClock(clock);
+        EditionStage editions = new EditionStage(
+                files,
+                registry,
+                distribution::isByPeers,
+                new SealedFetch(vertx, peers, now),
+                this::reloadAfter,
+                events);
         CertificateStage certificates = new CertificateStage(
                 new SealedFetch(vertx, peers, now),
                 () -> haproxy.flatMap(HaproxyStage::actual)
@@ -259,6 +268,7 @@ class SidecarWiring {
                 clock.instant(),
                 events,
                 distribution,
+                editions,
                 registry,
                 containers,
                 discovery,
@@ -323,6 +333,7 @@ class SidecarWiring {
                                 () -> stages().actual().isPresent()),
                         events),
                 distribution,
+                editions,
                 peers,
                 certificates,
                 edgeCertificates,
@@ -379,6 +390,11 @@ class SidecarWiring {
         }
     }
 
+    /** No load sees some of the files that are written and not the others. Their writer says whether to force them. */
+    private synchronized void reloadAfter(BooleanSupplier write) {
+        reload(write.getAsBoolean());
+    }
+
     private void follow() {
         Configuration running = stages.running();
         all.forEach(stage -> stage.configure(running));
@@ -392,6 +408,7 @@ class SidecarWiring {
 
     private void onFilesChanged() {
         stages.distribution().reconsider();
+        stages.editions().reconsider();
         reload(false);
         stages.outputs().look();
     }

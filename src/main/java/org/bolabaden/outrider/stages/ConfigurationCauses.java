@@ -44,9 +44,14 @@ final class ConfigurationCauses {
                 "git fetch failed",
                 "Look at the repository, and at distribution.yaml.");
         found.add(
+                "edition",
+                stages.editions().fault(),
+                "the registry does not travel between the nodes",
+                "Mend what is named. 'outrider peers' shows which nodes run another version.");
+        found.add(
                 "conflict",
                 distribution.conflicts().stream().reduce((one, other) -> one + ", " + other),
-                "a conflict copy of Syncthing is not read",
+                "two nodes edited the registry, and one edit is set aside",
                 "Merge it into the original, then delete it.");
         found.add(
                 "dns",

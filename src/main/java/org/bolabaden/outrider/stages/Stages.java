@@ -15,6 +15,7 @@ import org.bolabaden.outrider.certificates.CertificateStage;
 import org.bolabaden.outrider.certificates.edge.EdgeWatch;
 import org.bolabaden.outrider.discovery.DiscoveryStage;
 import org.bolabaden.outrider.distribution.DistributionStage;
+import org.bolabaden.outrider.distribution.editions.EditionStage;
 import org.bolabaden.outrider.dns.update.PublicRecords;
 import org.bolabaden.outrider.docker.ContainerStage;
 import org.bolabaden.outrider.drain.DrainStage;
@@ -66,6 +67,7 @@ public record Stages(
         Instant started,
         EventLog events,
         DistributionStage distribution,
+        EditionStage editions,
         RegistryStage registry,
         ContainerStage containers,
         DiscoveryStage discovery,
@@ -181,7 +183,8 @@ public record Stages(
                 peers.fleet());
         return report.offering(discovery.own(), containers.own(), deadProxies())
                 .vouching(discovery.vouched())
-                .holding(certificates.report());
+                .holding(certificates.report())
+                .publishing(editions.edition());
     }
 
     /** What is wrong with our own threads, by their names: one that ended or is stuck. */

@@ -23,6 +23,9 @@ public final class Seal {
     /** Below it stands the fingerprint. */
     public static final String PATH = "/api/v1/local/certificates/";
 
+    /** The path of the registry, which travels under the same seal. It takes the fingerprint's place in {@link #keyOf}. */
+    public static final String REGISTRY = "/api/v1/local/registry";
+
     /** The header with the asker's X25519 key. */
     public static final String HEADER = "X-Outrider-Key";
 

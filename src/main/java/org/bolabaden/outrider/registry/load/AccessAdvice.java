@@ -45,6 +45,13 @@ public final class AccessAdvice {
                             + ") may run commands and read files on this node; expected 'registry_may: nothing' in watcher.yaml,"
                             + " or what the registry needs");
         }
+        if (distribution.method() == DistributionSettings.Method.PEERS
+                && settings.peers().tokenFile().isEmpty()) {
+            advice.say(
+                    "peers.token_file",
+                    "is not set, so the registry does not travel (distribution.yaml, method: peers); expected a file with the"
+                            + " same token on all nodes: openssl rand -hex 32");
+        }
         return advice.lines;
     }
 

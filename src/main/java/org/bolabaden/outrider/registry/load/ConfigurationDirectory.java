@@ -119,6 +119,21 @@ public final class ConfigurationDirectory {
         return registry;
     }
 
+    /**
+     * Whether a copy that lies elsewhere loads as the registry of that version, with those files and no others.
+     *
+     * @throws ConfigurationException with every mistake of all its files
+     */
+    public boolean isWholeCopy(Path source, NodeSettings settings, Set<String> names, String version)
+            throws ConfigurationException {
+        Problems problems = new Problems();
+        LoadedRegistry loaded =
+                loader(Origin.GENERATION, source, settings, problems).load(source);
+        problems.throwIfAny();
+        return loaded.contents().keySet().equals(names)
+                && loaded.registry().version().equals(version);
+    }
+
     /** Which directory this is, whatever the working directory of the process. */
     public String location() {
         return directory.toAbsolutePath().normalize().toString();

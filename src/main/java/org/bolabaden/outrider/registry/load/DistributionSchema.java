@@ -16,7 +16,7 @@ final class DistributionSchema {
     private static final Key<Method> METHOD = Key.required(
             "method",
             Scalars.word("a method", Method.class),
-            "How services.yaml gets to this node: Outrider pulls it with git, or rsync, Syncthing or something else"
+            "How services.yaml gets to this node: Outrider takes it from its peers or pulls it with git, or rsync, Syncthing or something else"
                     + " writes it.");
     private static final Key<String> REPO = Key.optional(
             "repo",
@@ -70,7 +70,8 @@ final class DistributionSchema {
                 OF_GIT.forEach(key -> fields.error(
                         key,
                         "is read with method: git alone; with " + method.key()
-                                + " something else writes services.yaml, expected only 'method'"));
+                                + (method == Method.PEERS ? " the other nodes bring" : " something else writes")
+                                + " services.yaml, expected only 'method'"));
                 return Optional.of(new DistributionSettings(method, Optional.empty()));
             }
             if (!fields.has(REPO)) {

@@ -1,0 +1,60 @@
+package org.bolabaden.outrider.distribution.editions;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.Edition;
+import org.bolabaden.outrider.registry.load.LoadedRegistry;
+
+/**
+ * An edition with its files and its descent. Immutable and pure.
+ *
+ * @param ancestors the editions that it was made from, the latest first
+ * @param source the name of the first file
+ * @param contents the bytes of each file, by its path from the first file's directory
+ */
+record EditionFiles(Edition edition, List<Edition> ancestors, String source, SortedMap<String, byte[]> contents) {
+    /** A node that has missed more edits than this keeps its files as conflict copies. */
+    static final int MOST_ANCESTORS = 1_000;
+
+    EditionFiles {
+        ancestors = List.copyOf(ancestors);
+        contents = Collections.unmodifiableSortedMap(new TreeMap<>(contents));
+    }
+
+    /** The files that a node has before it knows of any edition. */
+    static EditionFiles found(LoadedRegistry loaded) {
+        return new EditionFiles(edition(1, loaded), List.of(), loaded.source(), loaded.contents());
+    }
+
+    /** The edition that an edit makes of this one. */
+    EditionFiles editedTo(LoadedRegistry loaded) {
+        return new EditionFiles(
+                edition(edition.generation() + 1, loaded),
+                Stream.concat(Stream.of(edition), ancestors.stream())
+                        .limit(MOST_ANCESTORS)
+                        .toList(),
+                loaded.source(),
+                loaded.contents());
+    }
+
+    /** Whether its authors knew that edition, so that replacing that one loses nothing. A registry without services has nothing to lose. */
+    boolean descendsFrom(Edition other) {
+        return ancestors.contains(other) || (other.generation() == 1 && other.services() == 0);
+    }
+
+    private static Edition edition(long generation, LoadedRegistry loaded) {
+        return new Edition(
+                generation,
+                loaded.registry().services().size(),
+                loaded.registry().version());
+    }
+
+    /** Leaves out the contents, which may have password hashes. */
+    @Override
+    public String toString() {
+        return edition + " of " + contents.keySet();
+    }
+}

@@ -1,0 +1,199 @@
+package org.bolabaden.outrider.distribution.editions;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.observe.Heartbeat;
+import org.bolabaden.outrider.observe.Worker;
+import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.registry.Edition;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.Stage;
+import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.registry.load.LoadedRegistry;
+import org.bolabaden.outrider.registry.running.RegistryStage;
+import org.bolabaden.outrider.registry.yaml.ConfigurationException;
+
+/** Makes an edition of each edit that runs here, and takes the peers' greater editions. Its thread starts with {@code method: peers}. */
+public final class EditionStage implements Stage {
+    private static final Duration PACE = Duration.ofMillis(500);
+    private static final Duration AFTER_FAULT = Duration.ofSeconds(5);
+    private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
+
+    private final ConfigurationDirectory files;
+    private final RegistryStage registry;
+    private final BooleanSupplier wanted;
+    private final EditionPeers peers;
+    private final Consumer<BooleanSupplier> reload;
+    private final EventSink events;
+    private final Replica replica;
+    private final Worker worker;
+    private volatile Optional<String> fault = Optional.empty();
+    private boolean working;
+
+    /**
+     * Asks no peer yet.
+     *
+     * @param wanted whether distribution.yaml has {@code method: peers} now
+     * @param reload runs its argument while nothing else reads the registry, and then reads it; the result of the argument says whether the
+     *     files may take most services away
+     */
+    public EditionStage(
+            ConfigurationDirectory files,
+            RegistryStage registry,
+            BooleanSupplier wanted,
+            EditionPeers peers,
+            Consumer<BooleanSupplier> reload,
+            EventSink events) {
+        this.files = files;
+        this.registry = registry;
+        this.wanted = wanted;
+        this.peers = peers;
+        this.reload = reload;
+        this.events = events;
+        this.replica = new Replica(files, registry.running().settings().stateDir());
+        this.worker = new Worker(
+                "registry-peers",
+                LONGEST_TURN,
+                AFTER_FAULT,
+                Duration.ofSeconds(2),
+                this::turn,
+                bug -> failed(bug.toString()));
+    }
+
+    @Override
+    public void configure(Configuration running) {
+        reconsider();
+    }
+
+    /** distribution.yaml may have changed. */
+    public synchronized void reconsider() {
+        if (!working && wanted.getAsBoolean()) {
+            working = true;
+            worker.start();
+        }
+        worker.wake();
+    }
+
+    /** The edition that this node offers; empty: the registry does not travel between peers. */
+    public Optional<Edition> edition() {
+        return replica.edition().filter(any -> wanted.getAsBoolean());
+    }
+
+    /** The text of that edition, for a peer. Blocks. */
+    public String textForPeer() throws IOException {
+        return replica.text();
+    }
+
+    /** Why this node does not have the greatest edition, or cannot offer its own. */
+    public Optional<String> fault() {
+        return fault;
+    }
+
+    private Duration turn() throws InterruptedException {
+        try {
+            if (wanted.getAsBoolean()) {
+                finish();
+                noteEdit();
+                catchUp();
+            }
+            fault = Optional.empty();
+            return wanted.getAsBoolean() ? PACE : AFTER_FAULT;
+        } catch (IOException refused) {
+            failed(String.valueOf(refused.getMessage()));
+            return AFTER_FAULT;
+        }
+    }
+
+    /** Only what runs here is passed on: no registry with a mistake, none that is held, and none that an operator has rolled back from. */
+    private void noteEdit() throws IOException {
+        Configuration running = registry.running();
+        String version = running.registry().version();
+        if (registry.error().isEmpty()
+                && !replica.edition().map(Edition::version).equals(Optional.of(version))) {
+            try {
+                LoadedRegistry loaded = files.load(running.settings());
+                if (loaded.registry().version().equals(version)) {
+                    replica.note(loaded);
+                }
+            } catch (ConfigurationException editedAgain) {
+                // The registry's own load reports the mistake.
+            }
+        }
+    }
+
+    /** Tries the greatest edition first, at each peer that has it, and then the lesser ones. */
+    private void catchUp() throws IOException, InterruptedException {
+        List<Map.Entry<NodeName, Edition>> greater = peers.editions().entrySet().stream()
+                .filter(offer ->
+                        replica.edition().filter(offer.getValue()::replaces).isPresent())
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .toList();
+        Optional<IOException> first = Optional.empty();
+        for (Map.Entry<NodeName, Edition> offer : greater) {
+            try {
+                replica.accept(
+                        peers.fetchEdition(offer.getKey()), registry.running().settings());
+            } catch (IOException refused) {
+                String why = "registry " + offer.getValue().version() + " of " + offer.getKey() + " is not taken: "
+                        + refused.getMessage();
+                first = first.or(() -> Optional.of(new IOException(why, refused)));
+                continue;
+            }
+            finish();
+            return;
+        }
+        if (first.isPresent()) {
+            throw first.get();
+        }
+    }
+
+    private void finish() throws IOException {
+        try {
+            if (replica.isUnfinished()) {
+                reload.accept(this::write);
+            }
+        } catch (UncheckedIOException failed) {
+            throw new IOException("a peer's registry cannot be written: " + failed.getCause(), failed);
+        }
+    }
+
+    private boolean write() {
+        try {
+            Optional<Replacement> done = replica.finish(registry.running().settings());
+            done.filter(one -> !one.from().version().equals(one.to().version()))
+                    .ifPresent(one -> events.emit(Event.info("registry_fetched")
+                            .change(one.from().version(), one.to().version())
+                            .reason(one.reason())));
+            return done.filter(Replacement::descends).isPresent();
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private void failed(String why) {
+        if (!fault.equals(Optional.of(why))) {
+            events.emit(Event.warn("registry_fetch_failed").reason(why));
+        }
+        fault = Optional.of(why);
+    }
+
+    @Override
+    public Stream<Heartbeat> heartbeats() {
+        return Stream.of(worker.heartbeat());
+    }
+
+    @Override
+    public void close() {
+        worker.close();
+    }
+}

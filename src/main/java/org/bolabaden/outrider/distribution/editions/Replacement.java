@@ -1,0 +1,20 @@
+package org.bolabaden.outrider.distribution.editions;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.bolabaden.outrider.registry.Edition;
+
+/**
+ * This node's files were replaced by a peer's edition.
+ *
+ * @param descends whether the new edition was made from the old one, so that what it removes was removed on purpose
+ * @param conflicts the copies of files whose edits the new edition lacks
+ */
+record Replacement(Edition from, Edition to, boolean descends, List<Path> conflicts) {
+
+    /** For the event. */
+    String reason() {
+        return "from a peer" + (descends ? "" : ", which had not seen this node's last edit")
+                + (conflicts.isEmpty() ? "" : "; what this node had is kept in " + conflicts);
+    }
+}

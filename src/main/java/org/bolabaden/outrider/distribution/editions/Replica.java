@@ -1,0 +1,117 @@
+package org.bolabaden.outrider.distribution.editions;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.bolabaden.outrider.files.AtomicFile;
+import org.bolabaden.outrider.registry.DistributionSettings;
+import org.bolabaden.outrider.registry.Edition;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
+import org.bolabaden.outrider.registry.load.LoadedRegistry;
+
+/**
+ * The edition that this node holds, on the disk. One thread changes it; any thread may read it.
+ *
+ * <p>A peer's edition is saved as {@code incoming} before the first file of the registry is replaced. So half an edition that a crash has
+ * left is completed, and never taken for an edit.
+ */
+final class Replica {
+    private final ConfigurationDirectory files;
+    private final Path held;
+    private final Path incoming;
+    private volatile Optional<Edition> edition;
+
+    /** Knows the edition of an earlier process. Without one, the node's files count as found. */
+    Replica(ConfigurationDirectory files, Path stateDir) {
+        this.files = files;
+        this.held = DistributionSettings.home(stateDir).resolve("edition");
+        this.incoming = held.resolveSibling("edition-incoming");
+        this.edition = read(held).map(EditionFiles::edition);
+    }
+
+    Optional<Edition> edition() {
+        return edition;
+    }
+
+    /** The edition as peers get it. */
+    String text() throws IOException {
+        return Files.readString(held, StandardCharsets.US_ASCII);
+    }
+
+    /** Makes an edition of the node's files if they are not those of the edition that it holds. */
+    void note(LoadedRegistry loaded) throws IOException {
+        if (edition.filter(known -> known.version().equals(loaded.registry().version()))
+                .isEmpty()) {
+            EditionFiles next =
+                    read(held).map(before -> before.editedTo(loaded)).orElseGet(() -> EditionFiles.found(loaded));
+            AtomicFile.keep(held, EditionText.write(next).getBytes(StandardCharsets.US_ASCII));
+            edition = Optional.of(next.edition());
+        }
+    }
+
+    /**
+     * Accepts a peer's edition if it is greater. {@link #finish} writes its files.
+     *
+     * @throws IOException if it may not be written here, with the reason
+     */
+    void accept(String text, NodeSettings settings) throws IOException {
+        EditionFiles offered = EditionText.read(text);
+        EditionFiles own = own();
+        if (offered.edition().replaces(own.edition())) {
+            Optional<String> refusal =
+                    new EditionRefusal(files, settings, held.resolveSibling("edition-trial")).of(offered, own);
+            if (refusal.isPresent()) {
+                throw new IOException(refusal.get());
+            }
+            AtomicFile.keep(incoming, text.getBytes(StandardCharsets.US_ASCII));
+        }
+    }
+
+    boolean isUnfinished() {
+        return Files.exists(incoming);
+    }
+
+    /** Writes the files of the edition that was accepted; empty: there is none, or it was written already. */
+    Optional<Replacement> finish(NodeSettings settings) throws IOException {
+        Optional<EditionFiles> own = read(held);
+        Optional<EditionFiles> next = read(incoming)
+                .filter(one ->
+                        own.isPresent() && one.edition().replaces(own.get().edition()));
+        Optional<Replacement> done = Optional.empty();
+        if (next.isPresent()) {
+            EditionFiles before = own.orElseThrow();
+            EditionWriter writer = new EditionWriter(
+                    settings.source().toAbsolutePath().resolveSibling("").normalize());
+            done = Optional.of(new Replacement(
+                    before.edition(),
+                    next.get().edition(),
+                    next.get().descendsFrom(before.edition()),
+                    writer.replace(before, next.get())));
+            AtomicFile.keep(held, Files.readAllBytes(incoming));
+            edition = Optional.of(next.get().edition());
+        }
+        Files.deleteIfExists(incoming);
+        return done;
+    }
+
+    private EditionFiles own() throws IOException {
+        Optional<EditionFiles> own = read(held);
+        if (own.isEmpty()) {
+            edition = Optional.empty();
+            throw new NoSuchFileException(held.toString(), null, "is gone or damaged, and is made anew");
+        }
+        return own.get();
+    }
+
+    private static Optional<EditionFiles> read(Path file) {
+        try {
+            return Optional.of(EditionText.read(Files.readString(file, StandardCharsets.US_ASCII)));
+        } catch (IOException missingOrDamaged) {
+            return Optional.empty();
+        }
+    }
+}
