@@ -13,6 +13,7 @@ import org.bolabaden.outrider.discovery.WrittenService;
 import org.bolabaden.outrider.discovery.passthrough.PassedName;
 import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.RouteGuard;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.stages.Stages;
 
@@ -106,6 +107,7 @@ public final class DiscoveredJson {
      * @param router its name in their Traefiks
      * @param rule which requests it takes
      * @param login whether visitors may meet a login first
+     * @param guard {@code login} if they do, {@code other} for a plugin or anything else that may be one; absent: neither
      * @param since when the first of them had it
      * @param nodes that have it
      * @param apart nodes that have another application under the same rule, and get none of its requests
@@ -116,6 +118,7 @@ public final class DiscoveredJson {
             String router,
             String rule,
             boolean login,
+            Optional<String> guard,
             Instant since,
             List<String> nodes,
             List<String> apart,
@@ -204,7 +207,10 @@ public final class DiscoveredJson {
                         service.name().value(),
                         route.router(),
                         ShownRule.of(route.rule()),
-                        route.login(),
+                        route.guard() != RouteGuard.NONE,
+                        Optional.of(route.guard())
+                                .filter(guard -> guard != RouteGuard.NONE)
+                                .map(RouteGuard::word),
                         route.since(),
                         service.backends().stream()
                                 .map(backend -> backend.node().value())

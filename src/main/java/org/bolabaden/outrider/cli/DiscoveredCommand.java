@@ -5,7 +5,9 @@ import java.io.PrintWriter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.bolabaden.outrider.api.DiscoveredJson;
+import org.bolabaden.outrider.registry.RouteGuard;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -118,9 +120,16 @@ final class DiscoveredCommand extends JsonCommand {
                 + route.since().truncatedTo(ChronoUnit.SECONDS)
                 + " by " + route.rule()
                 + route.copies().map(word -> ", " + word).orElse("")
-                + (route.login() ? ", behind a login" : "")
+                + guard(route)
                 + (route.apart().isEmpty()
                         ? ""
                         : "; " + String.join(", ", route.apart()) + " has another application there");
+    }
+
+    private static String guard(DiscoveredJson.Route route) {
+        if (route.guard().equals(Optional.of(RouteGuard.LOGIN.word()))) {
+            return ", behind a login";
+        }
+        return route.login() ? ", behind a plugin or another guard" : "";
     }
 }

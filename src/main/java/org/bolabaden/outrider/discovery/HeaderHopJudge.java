@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.discovery;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.HopNeeds.Level;
 import org.bolabaden.outrider.files.Sha256;
 import org.bolabaden.outrider.registry.DiscoveryRules;
+import org.bolabaden.outrider.registry.RouteGuard;
 import org.bolabaden.outrider.traefik.model.ChainResolver;
 import org.bolabaden.outrider.traefik.model.Element;
 import org.bolabaden.outrider.traefik.model.EntryPoint;
@@ -225,11 +227,14 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
         return middleware.type().equals("ipallowlist") || middleware.type().equals("ipwhitelist");
     }
 
-    /** Whether an answer may come from a login on these passages. */
-    static boolean hasLogin(List<Passage> passages) {
+    /** What may answer in place of the application on these passages. */
+    static RouteGuard guardOf(List<Passage> passages) {
         return passages.stream()
                 .flatMap(passage -> passage.middlewares().stream())
-                .anyMatch(one -> one.guards() && !isList(one));
+                .filter(one -> one.guards() && !isList(one))
+                .map(one -> one.type().matches("(basic|digest|forward)auth") ? RouteGuard.LOGIN : RouteGuard.OTHER)
+                .max(Comparator.naturalOrder())
+                .orElse(RouteGuard.NONE);
     }
 
     private static String fingerprint(Middleware middleware) {

@@ -154,7 +154,7 @@ final class OfferCollector {
                 CheckPath.of(rule, host)
                         .filter(path ->
                                 OfferLimits.isPath(path) && !target.name().equals("noop@internal")),
-                HeaderHopJudge.hasLogin(passages),
+                HeaderHopJudge.guardOf(passages),
                 passages.stream()
                         .flatMap(passage -> passage.services().stream())
                         .anyMatch(TraefikService::h2c),

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.RouteGuard;
 
 /**
  * Requests for one host that a node's Traefik takes, and offers to take from the other nodes.
@@ -18,7 +19,7 @@ import org.bolabaden.outrider.registry.EdgeScheme;
  * @param rule which requests they are, in the syntax of Traefik 3
  * @param whole whether it takes every request for that host
  * @param path at which a check reaches it; empty: the rule asks for more than host and path
- * @param login whether an answer may come from a login
+ * @param guard what may answer in place of the application
  * @param http2 whether it needs HTTP/2 all the way
  * @param sticky whether a visitor stays with one container
  * @param legs the schemes that it is served by, at least one
@@ -34,7 +35,7 @@ public record OfferedRoute(
         String host,
         boolean whole,
         Optional<String> path,
-        boolean login,
+        RouteGuard guard,
         boolean http2,
         boolean sticky,
         Map<EdgeScheme, OfferedLeg> legs,
@@ -58,13 +59,18 @@ public record OfferedRoute(
             String host,
             boolean whole,
             Optional<String> path,
-            boolean login,
+            RouteGuard guard,
             boolean http2,
             boolean sticky,
             Map<EdgeScheme, OfferedLeg> legs,
             Instant since,
             Optional<Instant> gone) {
-        this(router, service, port, rule, host, whole, path, login, http2, sticky, legs, since, gone, Copies.UNSAID);
+        this(router, service, port, rule, host, whole, path, guard, http2, sticky, legs, since, gone, Copies.UNSAID);
+    }
+
+    /** Whether an answer may come from a login: every guard may be one. */
+    public boolean login() {
+        return guard != RouteGuard.NONE;
     }
 
     Optional<OfferedLeg> leg(EdgeScheme scheme) {
@@ -129,11 +135,11 @@ public record OfferedRoute(
 
     OfferedRoute with(Copies said) {
         return new OfferedRoute(
-                router, service, port, rule, host, whole, path, login, http2, sticky, legs, since, gone, said);
+                router, service, port, rule, host, whole, path, guard, http2, sticky, legs, since, gone, said);
     }
 
     private OfferedRoute with(Map<EdgeScheme, OfferedLeg> otherLegs, Instant first, Optional<Instant> end) {
         return new OfferedRoute(
-                router, service, port, rule, host, whole, path, login, http2, sticky, otherLegs, first, end, copies);
+                router, service, port, rule, host, whole, path, guard, http2, sticky, otherLegs, first, end, copies);
     }
 }

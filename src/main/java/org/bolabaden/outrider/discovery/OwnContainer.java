@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.RouteGuard;
 import org.bolabaden.outrider.traefik.model.Passage;
 import org.bolabaden.outrider.traefik.model.TraefikService;
 
@@ -46,7 +47,7 @@ public record OwnContainer(Kind kind, List<Endpoint> ports, boolean login, boole
         return new OwnContainer(
                 ports.size() == urls.size() ? kind(ends) : Kind.UNKNOWN,
                 ports.stream().distinct().sorted().toList(),
-                HeaderHopJudge.hasLogin(passages),
+                HeaderHopJudge.guardOf(passages) != RouteGuard.NONE,
                 passages.stream()
                         .flatMap(passage -> passage.middlewares().stream())
                         .anyMatch(middleware -> CALL_OUT.contains(middleware.type())));

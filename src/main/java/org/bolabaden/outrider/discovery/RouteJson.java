@@ -15,6 +15,7 @@ import org.bolabaden.outrider.files.JsonKeys;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.RouteGuard;
 
 /**
  * An {@link OfferedRoute} as JSON. The flat fields are those that the release with the hop by headers alone reads and writes. {@code legs}
@@ -59,6 +60,9 @@ final class RouteJson {
         if (route.copies() != Copies.UNSAID) {
             into.withObjectProperty("notes").put("copies", route.copies().word());
         }
+        if (route.guard() == RouteGuard.LOGIN) {
+            into.withObjectProperty("notes").put("guard", route.guard().word());
+        }
         ObjectNode legs = into.putObject("legs");
         route.legs().forEach((scheme, leg) -> write(leg, legs.putObject(scheme.word())));
     }
@@ -96,7 +100,7 @@ final class RouteJson {
                     from.path("whole").asBoolean(),
                     Optional.of(from.path("path").asText("/"))
                             .filter(path -> !from.path("conditional").asBoolean()),
-                    from.path("login").asBoolean(),
+                    guard(from),
                     from.path("http2").asBoolean(),
                     from.path("sticky").asBoolean(),
                     legs(from),
@@ -109,6 +113,13 @@ final class RouteJson {
         } catch (IllegalArgumentException | DateTimeException nonsense) {
             return Optional.empty();
         }
+    }
+
+    private static RouteGuard guard(JsonNode route) {
+        if (!route.path("login").asBoolean()) {
+            return RouteGuard.NONE;
+        }
+        return route.at("/notes/guard").asText().equals(RouteGuard.LOGIN.word()) ? RouteGuard.LOGIN : RouteGuard.OTHER;
     }
 
     /** A word of a later release is taken for the strictest one that an offer can have. */

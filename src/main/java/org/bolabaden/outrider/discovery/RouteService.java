@@ -101,7 +101,7 @@ record RouteService(
                 first.rule(),
                 first.host(),
                 first.path().orElse("/"),
-                first.login(),
+                first.guard(),
                 first.http2(),
                 first.sticky(),
                 legs,

@@ -11,7 +11,7 @@ import java.util.List;
  * @param rule which requests are its own, in the syntax of Traefik 3
  * @param host the name that the owners are asked for
  * @param path one that the rule takes, for links
- * @param login whether an answer may come from a login
+ * @param guard what may answer in place of the application
  * @param http2 whether it needs HTTP/2 all the way, as gRPC does
  * @param sticky whether a visitor stays with one container
  * @param legs one for each scheme that the owners serve it by, HTTPS first
@@ -25,7 +25,7 @@ public record DiscoveredRoute(
         String rule,
         String host,
         String path,
-        boolean login,
+        RouteGuard guard,
         boolean http2,
         boolean sticky,
         List<RouteLeg> legs,

@@ -3,6 +3,8 @@ package org.bolabaden.outrider.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.discovery.Offers.NOW;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import org.bolabaden.outrider.registry.DiscoveryRules;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.RouteGuard;
 import org.bolabaden.outrider.traefik.model.Configs;
 import org.bolabaden.outrider.traefik.model.Rule;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
@@ -34,6 +37,8 @@ class OfferRulesTest {
     private static final String SERVICES = "[{name: app@docker, loadBalancer: {servers: [{url: 'http://app:8080'}]}}]";
     private static final String MIDDLEWARES = """
             - {name: login@docker, basicAuth: {}}
+            - {name: bouncer@docker, plugin: {crowdsec: {}}}
+            - {name: squeeze@docker, compress: {}}
             - {name: nodes@docker, ipAllowList: {sourceRange: [10.8.0.0/24]}}
             """;
     private static final OfferRules RULES = new OfferRules(
@@ -71,6 +76,25 @@ class OfferRulesTest {
         assertThat(route.port()).isEqualTo(8080);
         assertThat(route.legs()).containsOnlyKeys(EdgeScheme.HTTPS);
         assertThat(route.login()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "login@docker, LOGIN",
+        "bouncer@docker, OTHER",
+        "bouncer@docker login@docker, LOGIN",
+        "squeeze@docker, NONE"
+    })
+    void onlyALoginIsCalledOneAndPeersHearWhichItIs(String middlewares, RouteGuard guard) {
+        OfferedRoute route = judge(router("Host(`shop.example.org`)", "websecure", middlewares.split(" ")))
+                .offered()
+                .getFirst();
+        ObjectNode told = JsonNodeFactory.instance.objectNode();
+
+        RouteJson.write(route, told);
+
+        assertThat(RouteJson.read(told).map(OfferedRoute::guard)).contains(guard);
+        assertThat(told.path("login").asBoolean()).as("for earlier releases").isEqualTo(guard != RouteGuard.NONE);
     }
 
     @Test

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.registry.RouteGuard;
 
 /** Routes as nodes offer them, with good defaults. The fleet has node1 at 10.8.0.1 and node2 at 10.8.0.2. */
 final class Offers {
@@ -44,7 +45,7 @@ final class Offers {
                 host,
                 !rule.contains("Path"),
                 Optional.of("/"),
-                false,
+                RouteGuard.NONE,
                 false,
                 false,
                 Map.of(EdgeScheme.HTTPS, new OfferedLeg(priority, priority, "", HopNeeds.NONE)),

@@ -166,7 +166,7 @@ public final class DiscoveredServices {
                 rule,
                 host,
                 path,
-                false,
+                RouteGuard.NONE,
                 http2,
                 sticky,
                 legs,

@@ -1,0 +1,12 @@
+package org.bolabaden.outrider.registry;
+
+import org.bolabaden.outrider.observe.Worded;
+
+/** What may answer a visitor of a discovered route in place of the application. Address lists are told apart, with their ranges. */
+public enum RouteGuard implements Worded {
+    NONE,
+    /** A plugin, a middleware that Outrider does not know, or what an earlier release offers as guarded. It may be a login. */
+    OTHER,
+    /** {@code basicAuth}, {@code digestAuth} or {@code forwardAuth}. */
+    LOGIN
+}
