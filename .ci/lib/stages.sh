@@ -2,12 +2,13 @@
 # shellcheck shell=bash disable=SC2034 # failed is for who sources this
 
 summary=()
+second_tries=()
 failed=no
 declare -A begun=()
 
 # Runs a stage and notes how it ended; fails when it does.
 attempt() { # NAME COMMAND...
-    local name=$1 log=target/verify-$1.log began=$SECONDS outcome=passed took totals
+    local name=$1 log=target/verify-$1.log began=$SECONDS outcome=passed took totals flake
     shift
     say "$name: $*"
     mkdir -p target
@@ -19,7 +20,18 @@ attempt() { # NAME COMMAND...
     while IFS= read -r totals; do
         summary+=("           $totals")
     done < <(sed -n 's/^\[[A-Z]*\] *\(Tests run: [^T]*\)$/\1/p' "$log")
+    while IFS= read -r flake; do
+        second_tries+=("$name: $flake")
+    done < <(sed -n '/^\[WARNING\] Flakes: *$/,/Tests run:/s/^\[WARNING\] \([a-z0-9]*\.\)\{2,\}\([A-Z].*\)$/\2/p' "$log")
     [ $outcome = passed ]
+}
+
+print_second_tries() {
+    if [ ${#second_tries[@]} = 0 ]; then
+        echo "verify: no test needed a second try"
+    else
+        printf 'verify: second try: %s\n' "${second_tries[@]}"
+    fi
 }
 
 # An attempt that decides.
