@@ -154,8 +154,9 @@ public final class Commands implements AutoCloseable {
     private static void end(Collection<Process> ending, Duration grace) {
         List<ProcessHandle> all = new ArrayList<>();
         for (Process process : ending) {
-            process.descendants().forEach(all::add);
+            // A script is told before its children. Otherwise it may see them end, and exit before its trap has run.
             all.add(process.toHandle());
+            process.descendants().forEach(all::add);
         }
         if (grace.isPositive()) {
             all.forEach(ProcessHandle::destroy);

@@ -124,7 +124,8 @@ class ExecCheckTest {
     void oneThatIsToldToEndMayTidyUp() throws Exception {
         Path tidied = directory.resolve("tidied");
         ProbeResult result = engine.check(script("trap 'echo x > " + tidied + "; exit 0' TERM; sleep 303 & wait")
-                .timeout(SHORT));
+                // The shell has to have started, and set its trap, by then.
+                .timeout(Duration.ofSeconds(2)));
         assertThat(result.failure()).map(FailureReason::toString).contains("response_timeout");
         assertThat(tidied).exists();
     }

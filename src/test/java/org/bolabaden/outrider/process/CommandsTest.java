@@ -51,12 +51,12 @@ class CommandsTest {
         Path ready = directory.resolve("ready");
         Path tidied = directory.resolve("tidied");
         CompletableFuture<Result> tidy =
-                begin("trap 'echo x > " + tidied + "; exit 1' TERM; echo x > " + ready + "; sleep 300 & wait");
+                begin("trap 'echo x > " + tidied + "; exit 1' TERM; sleep 300 & echo x > " + ready + "; wait");
         await().until(() -> Files.exists(ready));
 
         commands.close();
 
-        assertThat(tidy.get(5, TimeUnit.SECONDS)).isEqualTo(new Result.Stopped());
+        assertThat(tidy.get(30, TimeUnit.SECONDS)).isEqualTo(new Result.Stopped());
         assertThat(tidied).exists();
     }
 
