@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every kind of broken push changes nothing and is told; the good one after it goes live. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BrokenPushIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    // Git needs many seconds of a busy machine for the push of 65 MiB.
+    private static final Duration PATIENCE = Sidecar.PATIENCE;
     private static final Set<String> REPORTS = Set.of("registry_rejected", "registry_held", "registry_fetch_failed");
     private static final String GOOD = """
             version: 1

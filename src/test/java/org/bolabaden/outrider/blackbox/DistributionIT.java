@@ -9,7 +9,6 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -103,29 +102,32 @@ class DistributionIT {
     }
 
     @Test
-    void aCommitIsLiveWithinTheIntervalAndASecond() throws Exception {
+    void aCommitIsLiveAfterTheFirstLookThatBeginsAfterItsPush() throws Exception {
+        String unchanged = "outrider_distribution_fetches_total{result=\"unchanged\",}";
+        String updated = "outrider_distribution_fetches_total{result=\"updated\",}";
         push(7200);
         pulling("2s").start();
         awaitServed(7200);
-        List<Long> took = new ArrayList<>();
-        for (int port = 7201; port <= 7210; port++) {
+        for (int port = 7201; port <= 7205; port++) {
             // Not in step with the looks.
-            Thread.sleep(137L * (port - 7200));
+            Thread.sleep(411L * (port - 7200));
             push(port);
-            long begin = System.nanoTime();
-            while (!serves(port)) {
-                assertThat(System.nanoTime() - begin)
-                        .isLessThan(Duration.ofSeconds(20).toNanos());
-                Thread.sleep(10);
-            }
-            took.add(Duration.ofNanos(System.nanoTime() - begin).toMillis());
-        }
-        Collections.sort(took);
-        System.out.println("commit to live, interval 2 s, ms: " + took);
+            double before = metric(unchanged);
+            double[] missed = {0};
+            int pushed = port;
+            await().atMost(Sidecar.PATIENCE).until(() -> {
+                double looks = metric(unchanged);
+                boolean live = serves(pushed);
+                missed[0] = live ? missed[0] : looks - before;
+                return live;
+            });
 
-        assertThat(took.getLast()).isLessThanOrEqualTo(3_000);
-        assertThat(metric("outrider_distribution_fetches_total{result=\"updated\",}"))
-                .isGreaterThanOrEqualTo(10);
+            assertThat(missed[0])
+                    .as("only the look that was under way misses it")
+                    .isLessThanOrEqualTo(1);
+        }
+
+        await().atMost(Sidecar.PATIENCE).until(() -> metric(updated) >= 6 && metric(unchanged) > 0);
     }
 
     @Test

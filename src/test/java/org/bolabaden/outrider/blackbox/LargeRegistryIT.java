@@ -31,9 +31,10 @@ class LargeRegistryIT {
     void world() throws IOException {
         server = TestingHttpServer.on("0.0.0.0", TestingHttpServer.status(200, "ok"));
         output = Files.createDirectory(directory.resolve("traefik")).resolve("all.yaml");
+        // A backend whose check times out on a busy machine would be missing from the file.
         sidecar = new Sidecar(directory).watcher("""
                 node: elsewhere
-                health_checks: {interval: 10s, timeout: 5s}
+                health_checks: {interval: 10s, timeout: 60s}
                 templates: [{input: "builtin:traefik-http", output: %s}]
                 """.formatted(output));
     }

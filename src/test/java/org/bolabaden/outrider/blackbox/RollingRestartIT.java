@@ -209,7 +209,9 @@ class RollingRestartIT {
 
         List<String> all = new ArrayList<>();
         for (Path file : answers) {
-            all.addAll(Files.readAllLines(file));
+            // curl may be ended in the middle of a line.
+            String written = Files.readString(file);
+            written.substring(0, written.lastIndexOf('\n') + 1).lines().forEach(all::add);
         }
         assertThat(all.stream().filter(line -> !line.equals("200"))).isEmpty();
         assertThat(all).hasSizeGreaterThan(2_000);

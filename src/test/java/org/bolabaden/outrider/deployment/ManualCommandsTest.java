@@ -89,6 +89,7 @@ class ManualCommandsTest {
     @AfterAll
     static void stop() throws IOException {
         SERVERS.forEach(server -> server.stop(0));
+        SERVERS.clear();
         noSidecar.close();
     }
 

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.haproxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.haproxy.DrivenHaproxy.eventually;
 
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -285,12 +286,25 @@ class HaproxyReloadTest {
         start(version, lines);
         driven.apply(plans.plan(1));
 
-        assertThat(throughMaster().reload(template())).isInstanceOf(Outcome.Live.class);
+        Duration patient = Duration.ofMinutes(1);
 
-        assertThat(haproxy.read().servers().values())
+        Outcome outcome = reload(Optional.of(new MasterSocket(haproxy.masterSocket(), patient)), patient)
+                .reload(template());
+
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Live.class, live -> assertThat(live.doubt()).isEmpty());
+        // The socket's usual second is too short for a thousand servers on a busy machine.
+        ActualState actual = Awaitility.await()
+                .atMost(patient)
+                .pollDelay(Duration.ZERO)
+                .ignoreException(UncheckedIOException.class)
+                .until(haproxy::read, any -> true);
+        assertThat(actual.servers().values())
                 .filteredOn(server -> server.admin() == Admin.MAINT)
                 .hasSize(500);
-        assertThat(haproxy.server(REDIS, "node248:80").weight()).isEqualTo(249);
+        assertThat(actual.server(new ServerRef(REDIS, "node248:80")).map(ServerState::weight))
+                .contains(249);
     }
 
     @ParameterizedTest

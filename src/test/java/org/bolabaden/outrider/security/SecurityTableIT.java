@@ -63,6 +63,8 @@ class SecurityTableIT {
         for (AutoCloseable one : OPENED.reversed()) {
             one.close();
         }
+        // A second try of a test starts all anew, in the same process.
+        OPENED.clear();
     }
 
     private static Set<Act> tries(Somebody one, Namespaces network, GuardedNode node) {
