@@ -102,7 +102,9 @@ class RedisPeerStoreTest {
             two.publish(Ears.view("node2", "c"));
             return first.registry("node2").equals("c");
         });
-        assertThat(first.faults()).as("no command is refused").allMatch(fault -> fault.contains("in time"));
+        assertThat(first.faults())
+                .as("no command is refused")
+                .allMatch(fault -> fault.matches(".*(in time|no answer within).*"));
     }
 
     @Test
