@@ -33,10 +33,10 @@ final class VerdictLog implements AutoCloseable {
         return isWell(verdicts.floorEntry(nanos)) && isWell(verdicts.ceilingEntry(nanos));
     }
 
-    /** All verdicts but "All is well", by the nano clock. */
+    /** All verdicts whose condition is not well, by the nano clock. A mere notice, such as of a new pool, is no alarm. */
     Map<Long, JsonNode> alarms() {
         Map<Long, JsonNode> alarms = new TreeMap<>(verdicts);
-        alarms.values().removeIf(verdict -> verdict.path("headline").asText().equals(WatchedFleet.WELL));
+        alarms.values().removeIf(verdict -> verdict.path("condition").asText().equals("well"));
         return alarms;
     }
 

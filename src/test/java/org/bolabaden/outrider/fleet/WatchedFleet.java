@@ -95,9 +95,9 @@ final class WatchedFleet implements AutoCloseable {
                             .status())
                     .as("%s at %s", site, node)
                     .isEqualTo(200));
-            assertThat(Reports.headline(node))
+            assertThat(Reports.overview(node).path("condition").asText())
                     .as(() -> node + ": " + Reports.overview(node))
-                    .isEqualTo(WELL);
+                    .isEqualTo("well");
         }));
     }
 
