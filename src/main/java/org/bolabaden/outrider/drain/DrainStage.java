@@ -28,25 +28,9 @@ public final class DrainStage {
     private final Object changing = new Object();
     private final BackgroundWriter disk = new BackgroundWriter("drains-file");
     // Written by whoever changes it; what is over may still be in it, until a plan looks.
-    private volatile Held held;
+    private volatile TimedDrains held;
     // Guarded by changing.
     private final StateFile kept;
-
-    /**
-     * This node's drains.
-     *
-     * @param steps how far the clock had been set when their ends were right
-     */
-    private record Held(LocalDrains own, Duration steps) {
-        /** The same after the clock was set: the ends move with it, so that each drain lasts as long as it was asked to. */
-        Held after(Duration now) {
-            Duration step = now.minus(steps);
-            return DrainClock.isNegligible(step)
-                    ? this
-                    : new Held(
-                            own.with(own.drains().later(Duration.ofSeconds(Math.round(step.toMillis() / 1e3)))), now);
-        }
-    }
 
     /** A stage that knows what was drained before, with a clock that is never set. */
     public DrainStage(
@@ -77,7 +61,7 @@ public final class DrainStage {
         this.events = events;
         this.clock = clock;
         this.kept = new StateFile(events, "a restart now would not know what is drained");
-        this.held = new Held(read(), steps.get());
+        this.held = new TimedDrains(read(), steps.get());
     }
 
     private LocalDrains read() {
@@ -222,7 +206,7 @@ public final class DrainStage {
     }
 
     private void keep(LocalDrains next) {
-        Held now = new Held(next, steps.get());
+        TimedDrains now = new TimedDrains(next, steps.get());
         kept.write(() -> file.write(next));
         held = now;
     }
