@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpStatusClass;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -151,7 +152,7 @@ final class SidecarClient {
         HttpExchange exchange = new HttpExchange(connection);
         try {
             int status = status(exchange, question, headers);
-            if (status != HttpResponseStatus.OK.code() && status != HttpResponseStatus.NO_CONTENT.code()) {
+            if (HttpStatusClass.valueOf(status) != HttpStatusClass.SUCCESS) {
                 throw refused(status, exchange, own.isPresent());
             }
             return exchange;
