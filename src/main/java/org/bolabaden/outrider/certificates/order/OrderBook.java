@@ -38,6 +38,7 @@ final class OrderBook {
     private OrderInput input = new OrderInput(List.of(), Map.of(), List.of(), List.of(), Map.of());
     private List<WantedSet> needed = List.of();
     private Optional<OrderClaim> claim = Optional.empty();
+    private boolean asking;
     private Instant ordersPaidAt = Instant.EPOCH;
 
     /** Goes on from what an earlier process saved. An order that it had begun may have been issued, and counts as such. */
@@ -45,7 +46,6 @@ final class OrderBook {
         identity = saved;
         memory = new OrderMemory(saved.node(), saved.history());
         saved.claim()
-                .filter(OrderClaim::begun)
                 .ifPresent(last -> last.sets().stream()
                         .limit(1)
                         .forEach(set -> memory.failed(set.names(), false, OrderException.interrupted(), last.since())));
@@ -88,6 +88,11 @@ final class OrderBook {
                 claim,
                 memory.stuck(),
                 memory.history());
+    }
+
+    /** What has to outlive this process: the history, and the order that the authority is working on. */
+    synchronized OrderReport toKeep() {
+        return identity.remembering(claim.filter(any -> asking), memory.history());
     }
 
     private static Set<NameSet> able(Stream<WantedSet> sets) {
@@ -160,13 +165,7 @@ final class OrderBook {
     synchronized Optional<WantedSet> next(Instant now) {
         OrderReport own = report();
         claim = claim.filter(held -> now.isBefore(held.since().plus(LATEST_BEGIN)))
-                .map(held -> new OrderClaim(
-                        held.since(),
-                        true,
-                        held.sets().stream()
-                                .filter(set -> isStillOurs(set.names(), own, now))
-                                .toList()))
-                .filter(held -> !held.sets().isEmpty());
+                .flatMap(held -> held.begin().keeping(names -> isStillOurs(names, own, now)));
         return claim.map(held -> held.sets().getFirst());
     }
 
@@ -187,6 +186,7 @@ final class OrderBook {
 
     /** An order is about to be sent to the authority. */
     synchronized void asking(Instant now) {
+        asking = true;
         ordersPaidAt = Times.greatest(ordersPaidAt, now).plus(PER_ORDER);
     }
 
@@ -211,18 +211,14 @@ final class OrderBook {
     }
 
     private void done(NameSet names) {
+        asking = false;
         forced.remove(names);
-        claim = claim.map(held -> new OrderClaim(
-                        held.since(),
-                        held.begun(),
-                        held.sets().stream()
-                                .filter(set -> !set.names().equals(names))
-                                .toList()))
-                .filter(held -> !held.sets().isEmpty());
+        claim = claim.flatMap(held -> held.keeping(set -> !set.equals(names)));
     }
 
     /** Gives up what is left of the claim. */
     synchronized void release() {
+        asking = false;
         claim = Optional.empty();
     }
 }

@@ -3,6 +3,8 @@ package org.bolabaden.outrider.certificates.order;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.certificates.NameSet;
 
 /**
@@ -21,6 +23,17 @@ record OrderClaim(Instant since, boolean begun, List<WantedSet> sets) {
 
     Instant end() {
         return since.plus(PATIENCE);
+    }
+
+    OrderClaim begin() {
+        return new OrderClaim(since, true, sets);
+    }
+
+    /** Empty if no set is left. */
+    Optional<OrderClaim> keeping(Predicate<NameSet> kept) {
+        List<WantedSet> left =
+                sets.stream().filter(set -> kept.test(set.names())).toList();
+        return left.isEmpty() ? Optional.empty() : Optional.of(new OrderClaim(since, begun, left));
     }
 
     boolean has(NameSet names) {

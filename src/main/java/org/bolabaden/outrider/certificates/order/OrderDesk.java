@@ -80,9 +80,8 @@ final class OrderDesk {
                         reports(told),
                         watch.windows()),
                 watch.now());
-        OrderReport own = book.report();
-        files.save(own);
-        String text = OrderReportJson.write(own);
+        files.save(book.toKeep());
+        String text = OrderReportJson.write(book.report());
         if (!text.equals(published)) {
             published = text;
             fleet.publish(text);

@@ -7,9 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.files.DurableDirectory;
 import org.bolabaden.outrider.files.StateFile;
@@ -68,27 +66,13 @@ final class OrderFiles {
                     .reason(orders + " is damaged; earlier orders are known once the peers answer"));
         }
         return kept.filter(report -> report.authority().equals(empty.authority()))
-                .map(report -> new OrderReport(
-                        empty.node(),
-                        empty.authority(),
-                        empty.thumbprint(),
-                        Set.of(),
-                        report.claim(),
-                        Map.of(),
-                        report.history()))
+                .map(report -> empty.remembering(report.claim(), report.history()))
                 .orElse(empty);
     }
 
-    /** Writes the part of it that has to outlive this process, if that has changed. */
+    /** Writes it, if it has changed. */
     void save(OrderReport report) {
-        String text = OrderReportJson.write(new OrderReport(
-                report.node(),
-                report.authority(),
-                report.thumbprint(),
-                Set.of(),
-                report.claim().filter(OrderClaim::begun),
-                Map.of(),
-                report.history()));
+        String text = OrderReportJson.write(report);
         if (!text.equals(saved) && write(orders, text)) {
             saved = text;
         }

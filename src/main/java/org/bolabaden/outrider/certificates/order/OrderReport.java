@@ -38,6 +38,11 @@ record OrderReport(
         return new OrderReport(node, authority, thumbprint, Set.of(), Optional.empty(), Map.of(), Map.of());
     }
 
+    /** This node's, with nothing in it but what outlives a process. */
+    OrderReport remembering(Optional<OrderClaim> atWork, Map<NameSet, SetHistory> known) {
+        return new OrderReport(node, authority, thumbprint, Set.of(), atWork, Map.of(), known);
+    }
+
     SetHistory historyOf(NameSet names) {
         return history.getOrDefault(names, SetHistory.EMPTY);
     }

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,6 +25,8 @@ final class OrderReportJson {
     private static final int LONGEST_TEXT = 500;
     private static final int MOST_CLAIMED = 100;
     private static final long LAST_SECOND = 100_000_000_000L;
+    // A report has to stay small. For a set that is left out, the peers do not wait for this node.
+    private static final int MOST_SETS = 300;
     // With their texts, more failures would not fit into a report. Each keeps its count and its times.
     private static final int MOST_TEXTS = 50;
 
@@ -37,11 +38,13 @@ final class OrderReportJson {
                 .put("authority", report.authority())
                 .put("thumbprint", report.thumbprint());
         ArrayNode able = all.putArray("able");
-        new TreeSet<>(report.able()).forEach(set -> able.add(text(set)));
+        report.able().stream().sorted().limit(MOST_SETS).forEach(set -> able.add(text(set)));
         report.claim().ifPresent(claim -> write(claim, all.putObject("claim")));
         ObjectNode stuck = all.putObject("stuck");
-        new TreeMap<>(report.stuck())
-                .forEach((set, failure) -> write(failure, stuck.putObject(text(set)), stuck.size() <= MOST_TEXTS));
+        report.stuck().entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .limit(MOST_SETS)
+                .forEach(one -> write(one.getValue(), stuck.putObject(text(one.getKey())), stuck.size() <= MOST_TEXTS));
         ObjectNode history = all.putObject("history");
         Set<FailedOrder> latest = report.history().values().stream()
                 .flatMap(known -> known.refusal().stream())

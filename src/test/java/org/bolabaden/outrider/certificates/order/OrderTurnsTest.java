@@ -144,6 +144,19 @@ class OrderTurnsTest {
     }
 
     @Test
+    void aRestartDuringTheSelfTestCostsNothing() {
+        SimulatedOrderer node = fleet.nodes.getFirst();
+        node.see(fleet.wanted, List.of(), List.of(), fleet.now);
+        node.book.claim(fleet.now);
+        assertThat(node.book.next(fleet.now)).isPresent();
+
+        node.die();
+        node.start(fleet.now);
+
+        assertThat(node.book.report().history()).isEmpty();
+    }
+
+    @Test
     void aNodeThatWasAwayTakesTheNewCertificateAndOrdersNothing() {
         fleet.run(MINUTE);
         SimulatedOrderer away = fleet.lastOrderer();

@@ -54,7 +54,7 @@ final class SimulatedOrderer {
 
     void die() {
         if (isUp()) {
-            disk = OrderReportJson.write(book.report());
+            disk = OrderReportJson.write(book.toKeep());
             upSince = Optional.empty();
         }
     }
