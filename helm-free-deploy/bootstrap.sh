@@ -124,6 +124,7 @@ where_to_look() {
 ENV_FILE=$ROOT${BOLABADEN_ETC:-/etc/bolabaden}/node.env
 if [ -z "$ROOT" ] && [ $DRY = no ] && [ "$(id -u)" -ne 0 ]; then die "has to be root, or be given --dry-run or --root DIR"; fi
 settle "$ENV_FILE" $INPUT
+check_orderer
 know_shared_secrets $INPUT
 say "node ${SETTINGS[NODE]} at ${SETTINGS[NODE_ADDRESS]}, one of $(node_count), profiles ${SETTINGS[PROFILES]}"
 command -v openssl >/dev/null || die "no program openssl, which makes Traefik's default certificate: sudo apt install openssl"

@@ -48,6 +48,10 @@ use_loopback() {
 
 watcher() {
     fill outrider/watcher.yaml.in
+    if outrider_orders; then
+        echo "# One node orders each certificate, and all serve it: docs/certificates.md. With it you accept the authority's terms."
+        certificates_line
+    fi
     if [ -n "$(secret peers_token)" ]; then
         echo "# The nodes know each other by it: the same on all of them."
         echo "peers: {token_file: /etc/bolabaden/secrets/peers_token}"
@@ -59,7 +63,7 @@ node_env() {
     local key
     echo "# This node; see node.env.example beside bootstrap.sh, which wrote this. After a change run bootstrap.sh."
     for key in "${KEYS[@]}"; do
-        if worth_a_question "$key" || [ "${SETTINGS[$key]}" != "$(default_of "$key")" ]; then printf '%s="%s"\n' "$key" "${SETTINGS[$key]}"; fi
+        if worth_a_question "$key" || [ "$key" = CERTIFICATES ] || [ "${SETTINGS[$key]}" != "$(default_of "$key")" ]; then printf '%s="%s"\n' "$key" "${SETTINGS[$key]}"; fi
     done
 }
 
@@ -83,8 +87,8 @@ make_files() {
     if [ ! -e "$ROOT$etc/services.yaml" ]; then registry | put 0644 0:0 "$etc/services.yaml"; fi
     watcher | put_once 0644 0:0 "$etc/watcher.yaml"
     if [ ! -e "$ROOT$etc/traefik/default.pem" ]; then default_certificate; fi | put_once 0600 0:0 "$etc/traefik/default.pem"
-    fill traefik/traefik.yml.in | for_present_traefik | put 0644 0:0 "$etc/traefik/traefik.yml"
-    fill traefik/dynamic/certificates.yaml.in | put 0644 0:0 "$etc/traefik/dynamic/certificates.yaml"
+    fill traefik/traefik.yml.in | for_present_traefik | for_orderer | put 0644 0:0 "$etc/traefik/traefik.yml"
+    fill traefik/dynamic/certificates.yaml.in | for_orderer | put 0644 0:0 "$etc/traefik/dynamic/certificates.yaml"
     put 0644 0:0 "$etc/haproxy/base.cfg" <"$HERE/haproxy/base.cfg"
     for file in scrape-file-sd.yml outrider.rules.yml; do
         put 0644 0:0 "$etc/prometheus/$file" <"$HERE/prometheus/$file"

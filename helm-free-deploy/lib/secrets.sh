@@ -60,7 +60,7 @@ make_secrets() {
     if [ -n "${PEERS_TOKEN:-}" ] || makes_shared_secrets || [ -e "$ROOT$secrets/peers_token" ]; then
         shared_secret "${PEERS_TOKEN:-}" | put_unless_filled 0640 0:65532 "$secrets/peers_token"
     fi
-    if has_profile edge && [ -z "${CF_DNS_API_TOKEN:-}" ] && writing && [ -z "$(secret cf_api_token)" ]; then
+    if has_profile edge && ! outrider_orders && [ -z "${CF_DNS_API_TOKEN:-}" ] && writing && [ -z "$(secret cf_api_token)" ]; then
         warn "no token of Cloudflare for the DNS of ${SETTINGS[DOMAIN]}, so Traefik gets no certificate: sudo CF_DNS_API_TOKEN=your-token $HERE/bootstrap.sh"
     fi
 }

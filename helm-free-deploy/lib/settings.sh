@@ -2,8 +2,11 @@
 # What this node is: node.env first, then the environment, then a question, then a default. Sourced by bootstrap.sh and upgrade.sh.
 
 KEYS=(NODE NODE_ADDRESS NODES DOMAIN ACME_EMAIL ACME_CA PROFILES OUTRIDER_BUILD REDIS_PRIMARY REDIS_QUORUM LOKI_URL
-    TRAEFIK_READ_TIMEOUT BOLABADEN_ETC BOLABADEN_STATE)
+    TRAEFIK_READ_TIMEOUT BOLABADEN_ETC BOLABADEN_STATE CERTIFICATES)
 declare -A SETTINGS=()
+
+# shellcheck source=/dev/null
+. "$(dirname "${BASH_SOURCE[0]}")/certificates.sh"
 
 default_of() { # KEY
     case $1 in
@@ -13,6 +16,7 @@ default_of() { # KEY
         DOMAIN) echo "${SETTINGS[NODE]#*.}" ;;
         ACME_EMAIL) echo "admin@${SETTINGS[DOMAIN]}" ;;
         ACME_CA) echo https://acme-v02.api.letsencrypt.org/directory ;;
+        CERTIFICATES) default_orderer ;;
         PROFILES) echo edge ;;
         OUTRIDER_BUILD) echo native ;;
         REDIS_PRIMARY) first_address ;;
@@ -42,6 +46,7 @@ explain() { # KEY
         DOMAIN) echo "the domain of the services" ;;
         ACME_EMAIL) echo "whom the certificate authority writes to" ;;
         PROFILES) echo "what runs here: edge, redis, observability" ;;
+        CERTIFICATES) echo "outrider or traefik" ;;
         OUTRIDER_BUILD) echo "native or jvm" ;;
         TRAEFIK_READ_TIMEOUT) echo "a time above zero, such as 90s, 10m or 2h" ;;
         *) echo "see node.env.example" ;;
@@ -55,6 +60,7 @@ pattern_of() { # KEY
         NODES) echo '^[A-Za-z0-9.-]+=[0-9A-Fa-f.:]+( [A-Za-z0-9.-]+=[0-9A-Fa-f.:]+)*$' ;;
         ACME_EMAIL) echo '^[^@[:space:]"]+@[^@[:space:]"]+$' ;;
         PROFILES) echo '^(edge|redis|observability)( (edge|redis|observability))*$' ;;
+        CERTIFICATES) echo '^(outrider|traefik)$' ;;
         OUTRIDER_BUILD) echo '^(native|jvm)$' ;;
         REDIS_QUORUM) echo '^[1-9][0-9]?$' ;;
         TRAEFIK_READ_TIMEOUT) echo '^[1-9][0-9]{0,4}[smh]$' ;;

@@ -21,7 +21,8 @@ final class Reader {
     Reader(Path checkout, Path hosts) throws IOException {
         this.checkout = checkout;
         programs = Files.createDirectories(checkout.resolveSibling("programs"));
-        program("sudo", "exec env \"$@\"");
+        // The token gives the nodes Traefik's resolver: of their programs, Traefik alone trusts the test's authority.
+        program("sudo", "exec env CF_DNS_API_TOKEN=" + CloudflareStandIn.TOKEN + " \"$@\"");
         // The names and addresses of the manual are the hosts' own: there is nothing to fill in but the build.
         program("editor", Nodes.JVM ? "sed -i '" + Nodes.CHOOSE_BUILD + "' \"$1\"" : "test -w \"$1\"");
         // Who is told that something takes a minute looks again until then.

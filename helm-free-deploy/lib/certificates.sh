@@ -1,0 +1,52 @@
+# shellcheck shell=bash
+# Who orders the certificates: Outrider for the whole fleet, or each node's Traefik for itself. Sourced by settings.sh.
+
+etc_so_far() { echo "${ROOT:-}${SETTINGS[BOLABADEN_ETC]:-/etc/bolabaden}"; }
+
+has_resolver() { grep -qs '^certificatesResolvers:' "$(etc_so_far)/traefik/traefik.yml"; }
+
+watcher_orders() { grep -qs '^certificates:' "$(etc_so_far)/watcher.yaml"; }
+
+# A node keeps what it has. A new one gets Traefik's resolver only if it is given a token of Cloudflare, as its older peers were.
+default_orderer() {
+    local token
+    token=$(etc_so_far)/secrets/cf_api_token
+    if has_resolver; then
+        echo traefik
+    elif [ -e "$(etc_so_far)/watcher.yaml" ]; then
+        if watcher_orders; then echo outrider; else echo traefik; fi
+    elif [ -n "${CF_DNS_API_TOKEN:-}" ] || { [ -e "$token" ] && [ "$(stat -c %s "$token")" -gt 1 ]; }; then
+        echo traefik
+    else
+        echo outrider
+    fi
+}
+
+outrider_orders() { [ "${SETTINGS[CERTIFICATES]}" = outrider ]; }
+
+# For watcher.yaml.
+certificates_line() { echo "certificates: {email: \"${SETTINGS[ACME_EMAIL]}\", directory: \"${SETTINGS[ACME_CA]}\"}"; }
+
+# Takes the resolver out of Traefik's static configuration, and the router that uses it out of the dynamic one.
+for_orderer() {
+    if outrider_orders; then
+        sed -e '/^# Certificates by DNS-01/,/^$/d' -e '/^    # Takes no visitors/,/^            sans:/d'
+    else
+        cat
+    fi
+}
+
+# Traefik forgets its own certificates with its resolver, so Outrider's have to be there first.
+check_orderer() {
+    local etc
+    etc=$(etc_so_far)
+    if ! outrider_orders || ! has_profile edge; then return; fi
+    if [[ ${SETTINGS[ACME_CA]} != https://* ]]; then die "ACME_CA is '${SETTINGS[ACME_CA]}', and Outrider orders by https:// alone"; fi
+    if [ -e "$etc/watcher.yaml" ] && ! watcher_orders; then
+        die "CERTIFICATES is outrider, but Outrider orders nothing yet. First add this to $etc/watcher.yaml on every node: $(certificates_line)"
+    fi
+    if has_resolver && grep -qs '"certificate"' "${ROOT:-}${SETTINGS[BOLABADEN_STATE]}/traefik/acme.json" &&
+        ! grep -qs 'BEGIN CERTIFICATE' "$etc/traefik/dynamic/outrider-certificates.yaml"; then
+        die "CERTIFICATES is outrider, but Outrider has given Traefik no certificate yet. sudo outrider certificates says why"
+    fi
+}
