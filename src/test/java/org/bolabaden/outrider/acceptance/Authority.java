@@ -16,6 +16,7 @@ public final class Authority {
     private final Namespaces network;
     private final String host;
     private final Path directory;
+    private final Program pebble;
 
     /**
      * Answers at port 14000 of {@link PublicDns#ADDRESS}.
@@ -33,7 +34,7 @@ public final class Authority {
                       "certificate": "%2$s/own.pem", "privateKey": "%2$s/own.key", "httpPort": 80, "tlsPort": 443,
                       "ocspResponderURL": "", "externalAccountBindingRequired": false, "certificateValidityPeriod": %3$d}}
                     """.formatted(PublicDns.ADDRESS, directory, validity.toSeconds()));
-        new Program(
+        pebble = new Program(
                         network,
                         host,
                         directory.resolve("log"),
@@ -65,13 +66,24 @@ public final class Authority {
     }
 
     /** The certificate of its own door. */
-    Path own() {
+    public Path own() {
         return directory.resolve("own.pem");
     }
 
     /** The root of what it signs, which visitors trust. */
     public Path root() {
         return directory.resolve("root.pem");
+    }
+
+    /** How many certificates it has issued. */
+    public long issued() throws IOException {
+        return Files.readAllLines(directory.resolve("log")).stream()
+                .filter(line -> line.contains("Issued certificate"))
+                .count();
+    }
+
+    public void stop() {
+        pebble.kill();
     }
 
     private boolean kept() throws IOException {

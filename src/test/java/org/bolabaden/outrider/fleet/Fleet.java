@@ -18,7 +18,7 @@ import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.tls.PemFiles;
 
 /**
- * Up to three nodes and their visitors, in a network of their own: alder, birch and cedar have the private addresses 10.99.0.11 to 13
+ * Up to seven nodes and their visitors, in a network of their own: alder, birch and cedar have the private addresses 10.99.0.11 to 13
  * and the public ones 198.51.100.11 to 13. Each fleet has its own namespaces, so several can run at once. Needs root.
  *
  * <p>A test sets up the nodes' programs, gives them labels, calls {@link #start}, and asks as a {@link #visitor}.
@@ -30,7 +30,7 @@ public final class Fleet implements AutoCloseable {
     static final String PRIVATE = "10.99.0.";
     static final String PUBLIC = "198.51.100.";
 
-    private static final List<String> NAMES = List.of("alder", "birch", "cedar");
+    private static final List<String> NAMES = List.of("alder", "birch", "cedar", "douglas", "elm", "fir", "ginkgo");
     static final String VISITORS = "visitors";
 
     private final Path directory;
