@@ -34,6 +34,10 @@ final class Routers {
             router.put("service", "api@internal");
             return List.of(Rule.at(example, "/api/version"));
         }
+        if (dice.chance(4)) {
+            onlyRedirect(name, router, container);
+            return List.of(example);
+        }
         router.put("service", services.next(name, container));
         if (router.path("entryPoints").toString().equals("[\"websecure\"]") && dice.chance(15)) {
             addDoubleForHttp(name, router, container);
@@ -52,6 +56,15 @@ final class Routers {
             middlewares.addTo(router, name, container);
         }
         return router;
+    }
+
+    private static void onlyRedirect(String name, ObjectNode router, ObjectNode container) {
+        container
+                .withObjectProperty("middlewares")
+                .set(
+                        name + "-moved",
+                        Yaml.read("redirectRegex: {regex: '^(https?)://s', replacement: '${1}://new-s'}"));
+        router.put("service", "noop@internal").withArrayProperty("middlewares").add(name + "-moved");
     }
 
     private Visit child(String parent, String letter, Visit example, ObjectNode container) {

@@ -4,10 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -66,18 +64,6 @@ record SetUp(String id, JsonNode containers, List<Probe> probes) {
                 .filter(router -> !router.getValue().has("parentRefs"))
                 .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    /** Whether Traefik would choose between two routers by chance. A router and its double for plain HTTP never meet. */
-    boolean hasEqualPriorities() {
-        Set<Integer> taken = new HashSet<>(SharedFile.PRIORITIES);
-        return containers
-                .valueStream()
-                .flatMap(container -> container.path("routers").propertyStream())
-                .filter(router -> !router.getKey().endsWith("-http"))
-                .map(Map.Entry::getValue)
-                .anyMatch(router -> !taken.add(router.path("priority")
-                        .asInt(router.path("rule").asText().length())));
     }
 
     SetUp asking(List<Probe> others) {

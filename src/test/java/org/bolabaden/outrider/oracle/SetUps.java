@@ -24,7 +24,7 @@ final class SetUps {
 
     SetUp next(String id) {
         return Stream.generate(() -> draw(id))
-                .filter(setUp -> !setUp.hasEqualPriorities())
+                .filter(setUp -> !Ties.areIn(setUp, installation))
                 .findFirst()
                 .orElseThrow();
     }
@@ -49,6 +49,7 @@ final class SetUps {
             ObjectNode everywhere = containers.putObject(id + "-all");
             examples.addAll(routers.add(id + "-r00", dice.chance(50) ? pattern.narrowed(dice) : pattern, everywhere));
         }
+        new Ranks(dice, installation).change(id, hosts, containers);
         List<Probe> asked = examples.stream()
                 .flatMap(example -> probes.around(example, hosts).stream())
                 .distinct()

@@ -10,13 +10,20 @@ import org.bolabaden.outrider.fleet.Source;
 
 /** The file that every host has in its dynamic directory: TLS options, middlewares for all, and routers without a named host. */
 final class SharedFile {
-    /** Priorities that the routers here have; the wildcard's is the length of its rule. */
-    static final Set<Integer> PRIORITIES = Set.of(5, 21, 900);
 
     static final List<String> MIDDLEWARES =
             List.of("secure-headers", "sso", "password", "lan", "lan-and-cdn", "protected");
 
     private SharedFile() {}
+
+    /** Priorities that the routers here may have; the wildcard's is the length of its rule. */
+    static Set<Integer> priorities(Installation installation) {
+        return Set.of(hasLowCatchAll(installation) ? 1 : 5, 21, 900);
+    }
+
+    private static boolean hasLowCatchAll(Installation installation) {
+        return installation.has(Trait.CATCH_ALL) && installation.has(Trait.LOW_CATCH_ALL);
+    }
 
     static String of(Installation installation, FleetNode host) {
         ObjectNode file = (ObjectNode) Yaml.read(
@@ -42,7 +49,13 @@ final class SharedFile {
             file.withObject("/tls/options/default").put("sniStrict", true);
             file.withObject("/tls/options/modern").put("sniStrict", true);
         }
-        router(installation, Trait.CATCH_ALL, file, "rule: 'HostRegexp(`.+`)', priority: 5");
+        router(
+                installation,
+                Trait.CATCH_ALL,
+                file,
+                hasLowCatchAll(installation)
+                        ? "rule: 'PathPrefix(`/`)', priority: 1"
+                        : "rule: 'HostRegexp(`.+`)', priority: 5");
         router(installation, Trait.PATH_OF_ALL_HOSTS, file, "rule: 'PathPrefix(`/.well-known`)', priority: 900");
         router(installation, Trait.WILDCARD_HOST, file, "rule: 'Host(`*.example.org`)', middlewares: [password]");
         return Yaml.write(file);

@@ -55,7 +55,7 @@ final class Shrinker {
         for (List<String> removal : removals) {
             SetUp candidate =
                     new SetUp(whole.id(), Removals.apply(whole.containers(), removal), List.of(finding.probe()));
-            if (!candidate.hasEqualPriorities()) {
+            if (!Ties.areIn(candidate, compared.installation())) {
                 candidates.put(removal, candidate.renamed(compared.spareId()));
             }
         }

@@ -33,7 +33,11 @@ enum Trait {
     /** A router on each node takes {@code /.well-known} of all hosts. */
     PATH_OF_ALL_HOSTS(15),
     /** From Traefik 3.7: a router on each node asks for a login for {@code Host(`*.example.org`)}. */
-    WILDCARD_HOST(40);
+    WILDCARD_HOST(40),
+    /** The catch-all, if there is one, is written {@code PathPrefix(`/`)} and has priority 1. */
+    LOW_CATCH_ALL(50),
+    /** Some set-ups have a catch-all on each node that names one of their hosts too. */
+    CATCH_ALLS_THAT_NAME_A_HOST(45);
 
     private final int percent;
 
