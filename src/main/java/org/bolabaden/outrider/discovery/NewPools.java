@@ -2,6 +2,7 @@ package org.bolabaden.outrider.discovery;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,11 +46,14 @@ record NewPools(Map<String, Instant> told) {
                 .map(pool -> Event.warn("route_pooled").service(pool.name()).reason(what(pool) + ". " + REMEDY));
     }
 
-    /** For a day, {@code status} names the new pools. They are no fault. */
+    /** For a day, {@code status} names the new pools, the latest first. They are no fault. */
     Optional<Cause> note(List<SharedRoute> routes, Instant now) {
         List<SharedRoute> pools = pools(routes)
                 .filter(pool ->
                         told.getOrDefault(pool.route().host(), now).plus(SHOWN).isAfter(now))
+                .sorted(Comparator.comparing((SharedRoute pool) ->
+                                told.getOrDefault(pool.route().host(), now))
+                        .reversed())
                 .toList();
         return pools.stream()
                 .findFirst()
@@ -59,7 +63,7 @@ record NewPools(Map<String, Instant> told) {
                         Condition.WELL,
                         pools.size() == 1
                                 ? first.route().host() + " has become a pool"
-                                : pools.size() + " names have become pools",
+                                : first.route().host() + " and " + (pools.size() - 1) + " more have become pools",
                         "",
                         pools.stream().map(NewPools::what).collect(Collectors.joining("; ")),
                         REMEDY,

@@ -36,6 +36,20 @@ class NewPoolsTest {
     }
 
     @Test
+    void statusNamesTheLatestOfSeveralPools() {
+        OfferedRoute blog = Offers.route("blog.example.org");
+        List<SharedRoute> both = Offers.shared(
+                Map.of(
+                        Offers.HERE, Offers.at("10.8.0.1", blog, LEDGER),
+                        Offers.OTHER, Offers.at("10.8.0.2", blog, LEDGER)),
+                NOW);
+        NewPools told = new NewPools(Map.of("blog.example.org", NOW.minusSeconds(60))).after(both, NOW);
+
+        assertThat(told.note(both, NOW).orElseThrow().title())
+                .isEqualTo("ledger.example.org and 1 more have become pools");
+    }
+
+    @Test
     void aPoolThatALabelAsksForIsNoNews() {
         assertThat(new NewPools(Map.of()).events(beside(LEDGER.with(Copies.POOL))))
                 .isEmpty();
