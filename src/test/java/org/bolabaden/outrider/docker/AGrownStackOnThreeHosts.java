@@ -84,7 +84,7 @@ class AGrownStackOnThreeHosts {
     @Test
     void onlyTheNamesWithALoginAreSaidToBeBehindOne() {
         soonAtEveryNode(node -> assertThat(node.api("/api/v1/discovered").path("routes"))
-                .filteredOn(route -> route.path("login").asBoolean())
+                .filteredOn(route -> route.path("guard").asText().equals("login"))
                 .extracting(route -> route.path("service").asText().replaceFirst("[.].*", ""))
                 .containsExactlyInAnyOrder("editor", "editor-stack", "logs", "logs-stack"));
     }
