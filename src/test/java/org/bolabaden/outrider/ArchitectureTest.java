@@ -63,7 +63,8 @@ class ArchitectureTest {
         map.put("docker", imports("ownership overview files http traefik process registry observe"));
         map.put(
                 "certificates",
-                imports("discovery traefik dns http names haproxy render process files secret tls registry observe"));
+                imports(
+                        "frontdoor discovery traefik dns http names haproxy render process files secret tls registry observe"));
         map.put(
                 "peers",
                 imports(

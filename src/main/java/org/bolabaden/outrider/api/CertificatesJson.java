@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.api;
 
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.bolabaden.outrider.certificates.PeerCertificates;
 import org.bolabaden.outrider.stages.Stages;
 
 /** The certificates of the fleet and of this node's edge, as JSON. It has no private key. */
+@RegisterForReflection
 public final class CertificatesJson {
     private CertificatesJson() {}
 

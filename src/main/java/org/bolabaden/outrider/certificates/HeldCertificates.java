@@ -33,40 +33,46 @@ final class HeldCertificates {
     /**
      * Reads what is on the disk.
      *
-     * @param delivered the proxies' files; they are read if the state directory was lost, so that a start takes no certificate away
+     * @param delivered the proxies' files; they are read if the state directory was lost or damaged, so that a start takes no certificate away
      */
     HeldCertificates(Path stateDirectory, List<Path> delivered, EventSink events, Instant now) {
         this.directory = stateDirectory.resolve("certificates").resolve("held");
         this.events = events;
         this.disk = new StateFile(events, "after a restart, certificates would have to be fetched or ordered again");
-        boolean lost = !Files.isDirectory(directory);
-        (lost ? delivered : List.of(directory)).forEach(place -> load(place, now));
-        if (!lost) {
-            unsaved.clear();
+        boolean whole = Files.isDirectory(directory) && load(directory, now);
+        unsaved.clear();
+        if (!whole) {
+            delivered.forEach(place -> load(place, now));
         }
         save();
     }
 
-    private void load(Path place, Instant now) {
+    /** Returns whether all of that file or directory could be read. */
+    private boolean load(Path place, Instant now) {
         try {
+            boolean whole = true;
             if (Files.isDirectory(place)) {
-                DirectoryListing.of(place).stream()
-                        .filter(file -> file.toString().endsWith(".pem") && Files.isRegularFile(file))
-                        .forEach(file -> load(file, now));
+                for (Path file : DirectoryListing.of(place)) {
+                    whole &= !file.toString().endsWith(".pem") || load(file, now);
+                }
             } else if (Files.exists(place)) {
-                CertificateText.read(Files.readString(place, StandardCharsets.ISO_8859_1))
-                        .forEach(one -> put(one, now));
+                List<KeyedCertificate> found =
+                        CertificateText.read(Files.readString(place, StandardCharsets.ISO_8859_1));
+                found.forEach(one -> put(one, now));
+                whole = !found.isEmpty();
             }
+            return whole;
         } catch (IOException failed) {
             unreadable(place, CertificateProblem.words(failed));
         } catch (UnusableCertificateException damaged) {
             unreadable(place, String.valueOf(damaged.getMessage()));
         }
+        return false;
     }
 
     private void unreadable(Path file, String why) {
         events.emit(Event.warn("state_unreadable")
-                .reason(file + ": " + why + "; the certificate is fetched from a peer, if one has it"));
+                .reason(file + ": " + why + "; the certificate is taken from a proxy's file or from a peer"));
     }
 
     /** In the order of their names. */

@@ -17,14 +17,14 @@ import org.bolabaden.outrider.traefik.TraefikPoller;
 import org.bolabaden.outrider.traefik.model.EntryPoint;
 
 /** Where this node's proxies take HTTPS, as far as its settings and Traefik say. Pure. */
-final class DoorAddresses {
+public final class DoorAddresses {
     private static final String HAPROXY_HTTP = "builtin:haproxy-http";
     private static final Set<String> EVERY_ADDRESS = Set.of("", "*", "0.0.0.0");
 
     private DoorAddresses() {}
 
     /** Empty if Outrider writes no such bind. */
-    static Optional<Endpoint> ofHaproxy(NodeSettings settings) {
+    public static Optional<Endpoint> ofHaproxy(NodeSettings settings) {
         boolean bound =
                 settings.templates().stream().anyMatch(one -> one.input().equals(HAPROXY_HTTP))
                         && (settings.haproxy().certificate().isPresent()

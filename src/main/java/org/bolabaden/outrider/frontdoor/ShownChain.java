@@ -22,11 +22,11 @@ import org.bolabaden.outrider.registry.Endpoint;
  *
  * @param chain the server's certificate first; none if the proxy refused the name
  */
-record ShownChain(List<X509Certificate> chain) {
+public record ShownChain(List<X509Certificate> chain) {
     private static final int TIMEOUT_MILLIS = 2_000;
 
     /** Blocks for some seconds at most. Empty if the handshake ended for any other reason before a certificate came. */
-    static Optional<ShownChain> at(Endpoint door, String host) {
+    public static Optional<ShownChain> at(Endpoint door, String host) {
         Witness witness = new Witness();
         try (Socket plain = new Socket(java.net.Proxy.NO_PROXY)) {
             plain.connect(new InetSocketAddress(door.host(), door.port()), TIMEOUT_MILLIS);

@@ -46,7 +46,7 @@ class EdgeCertificateIT {
 
             sidecar.awaitEvent(
                     "certificate_trouble",
-                    event -> event.path("reason").asText().contains("expired certificate for " + NAME));
+                    event -> event.path("reason").asText().contains("it has expired"));
             sidecar.awaitEvent(
                     "dns_refused",
                     event -> event.path("reason")

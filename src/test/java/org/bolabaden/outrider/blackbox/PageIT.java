@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.certificates.TestAuthority;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -133,6 +134,25 @@ class PageIT {
     private static Locator press(Locator within, String name) {
         return within.getByRole(
                 AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    @Test
+    void aCertificateIsShownWithItsOriginAndItsHolders() throws IOException {
+        Path imports = Files.createDirectory(directory.resolve("import"));
+        Files.writeString(
+                imports.resolve("shop.pem"),
+                new TestAuthority(directory.resolve("ca"))
+                        .issue("shop.example.org")
+                        .withKey());
+        try (Sidecar certified = sidecar("certified", "version: 1\n")
+                .watcher("node: n1\ncertificates: {import_dir: " + imports + "}\n")
+                .start()) {
+            Locator section = open(certified).page().locator("#certificates");
+
+            shows(section, "shop.example.org");
+            shows(section, "valid until");
+            shows(section, "imported by n1, held by n1");
+        }
     }
 
     @Test

@@ -77,6 +77,21 @@ class KeptCertificatesTest {
         }
     }
 
+    @Test
+    void aCertificateWhoseFileWasEmptiedIsRestoredFromTheProxy() throws IOException {
+        Path traefik = directory.resolve("traefik.yaml");
+        start().take(shop, Instant.now());
+        TraefikCertificateFile.write(traefik, List.of(shop), port);
+        Files.writeString(
+                directory
+                        .resolve("state/certificates/held")
+                        .resolve(CertificateText.fileName(shop.facts().names())),
+                "");
+
+        assertThat(start(traefik).all()).containsExactly(shop);
+        assertThat(start().all()).containsExactly(shop);
+    }
+
     @ParameterizedTest
     @CsvSource({"755, rw-------", "700, rw-------", "750, rw-r-----", "2755, rw-r-----"})
     void theProxysDirectorySaysWhetherItsGroupReadsTheKeys(String octal, String expected) throws IOException {

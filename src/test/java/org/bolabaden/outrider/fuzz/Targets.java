@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.api.HostileRequests;
+import org.bolabaden.outrider.certificates.HostileCertificates;
 import org.bolabaden.outrider.distribution.HostileRepositories;
 import org.bolabaden.outrider.dns.update.HostileProviders;
 import org.bolabaden.outrider.drain.HostileDrains;
@@ -45,6 +46,7 @@ final class Targets {
         all.addAll(HostileProviders.targets(scratch));
         all.addAll(HostileReceivers.targets(scratch));
         all.addAll(HostileHeaders.targets(scratch));
+        all.addAll(HostileCertificates.targets());
         return all;
     }
 }

@@ -2,6 +2,8 @@ package org.bolabaden.outrider.certificates.edge;
 
 import java.time.Instant;
 import java.util.Optional;
+import org.bolabaden.outrider.certificates.NameSet;
+import org.bolabaden.outrider.frontdoor.ShownChain;
 
 /** What the edge answered to a handshake for one name. */
 sealed interface EdgeAnswer {
@@ -13,6 +15,19 @@ sealed interface EdgeAnswer {
 
     /** It does not listen, or did not get as far as a certificate. */
     record Silent() implements EdgeAnswer {}
+
+    /** What a handshake for that name means. */
+    static EdgeAnswer of(ShownChain shown, String name) {
+        return shown.chain().stream()
+                .limit(1)
+                .flatMap(leaf -> NameSet.in(leaf).filter(names -> names.covers(name)).stream()
+                        .<EdgeAnswer>map(names -> new Shows(new ShownCertificate(
+                                names,
+                                leaf.getNotBefore().toInstant(),
+                                leaf.getNotAfter().toInstant()))))
+                .findFirst()
+                .orElseGet(HasNone::new);
+    }
 
     default Optional<ShownCertificate> shown() {
         return this instanceof Shows(ShownCertificate certificate) ? Optional.of(certificate) : Optional.empty();

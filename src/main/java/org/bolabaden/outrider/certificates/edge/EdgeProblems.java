@@ -25,16 +25,21 @@ final class EdgeProblems {
         return Stream.concat(ending, ignored).toList();
     }
 
+    /** The same before and after its end. */
+    static String subject(ShownCertificate certificate) {
+        return "certificate for " + certificate.names().names().getFirst() + " until " + certificate.notAfter();
+    }
+
     private static CertificateProblem ending(ShownCertificate certificate, Instant now) {
         boolean over = certificate.isExpired(now);
         long hours = Duration.between(now, certificate.notAfter()).toHours();
         String left =
                 hours >= 48 ? "in " + hours / 24 + " days" : hours >= 2 ? "in " + hours + " hours" : "within two hours";
         return new CertificateProblem(
-                (over ? "expired certificate for " : "certificate for ") + certificate.names(),
+                subject(certificate),
                 "The certificate for " + certificate.names().names().getFirst()
                         + (over ? " has expired" : " ends " + left),
-                "this node's edge shows one that " + (over ? "ended" : "ends") + " at " + certificate.notAfter(),
+                "this node's edge shows it, and it " + (over ? "has expired" : "should have been renewed by now"),
                 "Find out why it was not renewed: 'outrider certificates' for the fleet's, Traefik's log for its own.");
     }
 

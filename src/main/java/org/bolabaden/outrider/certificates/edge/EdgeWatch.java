@@ -20,6 +20,7 @@ import org.bolabaden.outrider.certificates.FleetCertificates;
 import org.bolabaden.outrider.certificates.KeyedCertificate;
 import org.bolabaden.outrider.certificates.PeerCertificates;
 import org.bolabaden.outrider.certificates.ProblemLog;
+import org.bolabaden.outrider.frontdoor.ShownChain;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
@@ -85,7 +86,9 @@ public final class EdgeWatch implements Stage, CauseSource {
     }
 
     private EdgeAnswer ask(String name) {
-        return edge.map(known -> EdgeHandshake.ask(known.address(), name)).orElseGet(EdgeAnswer.Silent::new);
+        return edge.flatMap(known -> ShownChain.at(known.address(), name))
+                .map(shown -> EdgeAnswer.of(shown, name))
+                .orElseGet(EdgeAnswer.Silent::new);
     }
 
     private Duration turn() {
@@ -145,9 +148,16 @@ public final class EdgeWatch implements Stage, CauseSource {
         return problems.present();
     }
 
+    /** Without expired certificates: the front door reports those, with the names that they break. */
     @Override
     public List<Cause> causes(Instant now) {
-        return problems.causes(now);
+        Set<String> expired = shown().keySet().stream()
+                .filter(one -> one.isExpired(now))
+                .map(EdgeProblems::subject)
+                .collect(Collectors.toSet());
+        return problems.causes(now).stream()
+                .filter(cause -> !expired.contains(cause.subject()))
+                .toList();
     }
 
     /** Shows the meters of the edge's certificates. */

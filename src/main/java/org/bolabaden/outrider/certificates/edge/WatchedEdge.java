@@ -8,10 +8,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.certificates.EdgeNames;
 import org.bolabaden.outrider.certificates.NameSet;
+import org.bolabaden.outrider.frontdoor.DoorAddresses;
 import org.bolabaden.outrider.registry.CertificatePlaces;
 import org.bolabaden.outrider.registry.DiscoverySettings;
 import org.bolabaden.outrider.registry.DnsSettings;
 import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.FrontDoorRules;
 import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.HostPattern;
 import org.bolabaden.outrider.registry.MachineAddresses;
@@ -30,12 +32,18 @@ record WatchedEdge(Endpoint address, Set<String> names) {
     // Each name costs a handshake at the start.
     private static final int MOST_NAMES = 250;
 
-    /** Empty: the settings do not tell where the edge is, or it has no names. */
+    /** Empty: the settings do not tell where the edge is, it has no names, or its certificates are not to be judged. */
     static Optional<WatchedEdge> of(NodeSettings settings, Registry registry) {
+        if (settings.healthChecks()
+                .frontDoor()
+                .filter(FrontDoorRules::certificates)
+                .isEmpty()) {
+            return Optional.empty();
+        }
         Optional<DnsSettings.EdgeCheck> check = settings.dns()
                 .flatMap(dns -> dns.withdrawal().edge())
                 .filter(one -> "https".equals(one.url().getScheme()));
-        Optional<Endpoint> address = haproxy(settings)
+        Optional<Endpoint> address = DoorAddresses.ofHaproxy(settings)
                 .or(() -> check.map(one -> Endpoint.of(one.url())))
                 .or(() -> traefik(settings, registry));
         return address.map(known -> new WatchedEdge(known, names(registry, check)))
@@ -49,21 +57,6 @@ record WatchedEdge(Endpoint address, Set<String> names) {
         return Stream.concat(checked, EdgeNames.of(registry).stream().map(HostPattern::sample))
                 .limit(MOST_NAMES)
                 .collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static Optional<Endpoint> haproxy(NodeSettings settings) {
-        boolean isEdge =
-                settings.templates().stream().anyMatch(one -> one.input().equals("builtin:haproxy-http"));
-        if (!isEdge || !CertificatePlaces.haproxyEndsTls(settings)) {
-            return Optional.empty();
-        }
-        String bind = settings.haproxy().httpsBind();
-        int colon = bind.lastIndexOf(':');
-        String host = bind.substring(bind.indexOf('@') + 1, colon).replaceAll("[\\[\\]]", "");
-        String reached = Set.of("", "*", "0.0.0.0").contains(host) ? LOOPBACK : host.equals("::") ? "::1" : host;
-        return Optional.of(reached)
-                .filter(HostName::isValid)
-                .map(valid -> new Endpoint(valid, Integer.parseInt(bind.substring(colon + 1))));
     }
 
     /** Where the other nodes reach it, if that is on this machine; else at the same port of the loopback. */
