@@ -36,6 +36,7 @@ class Site:
         self.fault, self.host = fault, f"{fault}.bench.test"
         self.ports = {"sick": free_port(), "well": free_port()}
         self.began: float | None = None
+        self.late = 0.0
         self.sent, self.at_sick, self.carts, self.failed = 0, set(), 0, 0
 
     async def listen(self, stack: contextlib.AsyncExitStack) -> None:
@@ -79,6 +80,7 @@ class Site:
         async with asyncio.TaskGroup() as under_way:
             for number, path in zip(range(int((SETTLED + seconds) * RATE)), itertools.cycle(FAULTS[self.fault][1])):
                 await asyncio.sleep(max(0.0, self.began + number / RATE - time.monotonic()))
+                self.late = max(self.late, time.monotonic() - self.began - number / RATE)
                 under_way.create_task(self._counted(port, path, number) if number >= SETTLED * RATE else self.ask(port, path))
 
     async def _counted(self, port: int, path: str, number: int) -> None:
@@ -154,4 +156,6 @@ def measure(scratch: str, artefact: str, seconds: float, say) -> str:
 
     asyncio.run(run())
     rows = [[what, *(sites[edge][number].cell() for edge in edges)] for number, (what, _) in enumerate(FAULTS.values())]
-    return figures.table(["at the sick twin / failed", *edges], rows)
+    # The twins share this process with the visitors. If it stands still for a check's timeout, the figures are those of a busy machine.
+    late = max(site.late for some in sites.values() for site in some)
+    return figures.table(["at the sick twin / failed", *edges], rows) + f"\nThe latest request was sent {1000 * late:.0f} ms late.\n"
