@@ -77,7 +77,11 @@ final class DoorCertificates {
                 .filter(shown::equals)
                 .findFirst()
                 .orElse(shown);
-        seen.put(name, new Seen(kept, System.nanoTime(), same));
+        // Traefik makes its default certificate anew at each change, which must not end the fault and begin it again.
+        boolean reissued = before != null
+                && before.confirmed()
+                && before.shown().flatMap(ShownChain::subject).equals(shown.flatMap(ShownChain::subject));
+        seen.put(name, new Seen(kept, System.nanoTime(), same || reissued));
         due.remove(name);
         if (before != null && !same) {
             seen.forEach((other, known) -> {

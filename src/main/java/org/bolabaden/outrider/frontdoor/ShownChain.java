@@ -41,6 +41,12 @@ public record ShownChain(List<X509Certificate> chain) {
         return Optional.of(witness.seen).filter(seen -> !seen.isEmpty()).map(ShownChain::new);
     }
 
+    Optional<String> subject() {
+        return chain.stream()
+                .findFirst()
+                .map(leaf -> leaf.getSubjectX500Principal().getName());
+    }
+
     /** The context is new each time, since a resumed session shows no certificate. */
     private static void greet(Socket plain, String host, Witness witness) throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
