@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.api;
 
+import java.util.regex.Pattern;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 class WaitingPeers {
     /** The longest pause that a peer may make between two questions ({@code peers.interval}). */
     private static final long LONGEST_MILLIS = 60_000;
+
+    private static final Pattern MILLIS = Pattern.compile("[0-9]{1,9}");
 
     private final Vertx vertx;
     private final DiscoveryStage discovery;
@@ -60,7 +63,7 @@ class WaitingPeers {
 
     private static long patience(HttpServerRequest request) {
         return Optional.ofNullable(request.getHeader(PeerExchange.WAIT))
-                .filter(wanted -> request.path().equals(PeersResource.LOCAL) && wanted.matches("[0-9]{1,9}"))
+                .filter(wanted -> request.path().equals(PeersResource.LOCAL) && MILLIS.matcher(wanted).matches())
                 .map(wanted -> Math.min(Long.parseLong(wanted), LONGEST_MILLIS))
                 .orElse(0L);
     }

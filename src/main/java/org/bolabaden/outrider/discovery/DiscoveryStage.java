@@ -81,9 +81,10 @@ public final class DiscoveryStage implements Stage, CauseSource {
     private final LinkWatch links;
     private Map<NodeName, NodeOffers> written;
     private List<Object> claimsMadeOf = List.of();
-    private final LastResult<HopChoices> choices = new LastResult<>();
+    private final LastResult<HopChoices> latestChoices = new LastResult<>();
     private final LastResult<Set<NodeName>> peers = new LastResult<>();
     private final LastResult<Map<NodeName, LinkWatch.Other>> linked = new LastResult<>();
+    private final LastResult<HopChoices> mergedChoices = new LastResult<>();
     private boolean working;
     private boolean awaiting = true;
 
@@ -351,9 +352,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
     private Duration turn() {
         Configuration now = files.get();
         if (now.settings().discovery().isPresent()) {
-            DiscoveredState state = merged;
-            offers.tell(
-                    links.look(linked.of(List.of(state), () -> state.choices().linked())));
+            offers.tell(links.look(linked.of(List.of(choices()), () -> choices().linked())));
             Map<NodeName, NodeOffers> latest = latest(now);
             if (!latest.equals(offersByNode)) {
                 offersByNode = latest;
@@ -374,7 +373,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
                 changed.run();
             }
             // After visitors have what is new: a disk may take its time.
-            passed.follow(now, merged.choices());
+            passed.follow(now, choices());
             owners.tell(merged);
             if (!latest.equals(written) || kept.isBehind()) {
                 written = latest;
@@ -398,13 +397,18 @@ public final class DiscoveryStage implements Stage, CauseSource {
         return !files.get().equals(now);
     }
 
+    private HopChoices choices() {
+        DiscoveredState state = merged;
+        return mergedChoices.of(List.of(state), state::choices);
+    }
+
     private void shareChallenges(NodeSettings settings) {
         offers.advice()
                 .ifPresent(found -> own().ifPresent(own -> challenges.keep(
                         settings,
                         found.edge(),
                         own,
-                        choices.of(
+                        latestChoices.of(
                                         List.of(files.get(), offersByNode, prover.known()),
                                         () -> HopChoices.of(
                                                 settings, files.get().registry(), offersByNode, prover.known()))

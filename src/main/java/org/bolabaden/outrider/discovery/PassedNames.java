@@ -33,6 +33,7 @@ final class PassedNames {
     // Of the poller's thread.
     private Optional<Judgement> last = Optional.empty();
     // Of discovery's thread.
+    private final LastResult<PassFleet> fleets = new LastResult<>();
     private PassedOffers told;
 
     /** Cached result, reused until the configuration or the rules change. */
@@ -73,7 +74,7 @@ final class PassedNames {
 
     /** Brings the routers in line with what the nodes say. */
     void follow(Configuration now, HopChoices fleet) {
-        through.follow(fleet(now.registry(), fleet), now.settings().templates());
+        through.follow(fleets.of(List.of(now, fleet), () -> fleet(now.registry(), fleet)), now.settings().templates());
         PassedOffers offers = through.offers();
         if (!offers.equals(told)) {
             told = offers;
