@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.api;
 
-import java.util.regex.Pattern;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -8,6 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.bolabaden.outrider.discovery.DiscoveryStage;
 import org.bolabaden.outrider.discovery.NodeOffers;
 import org.bolabaden.outrider.peers.NodeReport;
@@ -63,7 +63,8 @@ class WaitingPeers {
 
     private static long patience(HttpServerRequest request) {
         return Optional.ofNullable(request.getHeader(PeerExchange.WAIT))
-                .filter(wanted -> request.path().equals(PeersResource.LOCAL) && MILLIS.matcher(wanted).matches())
+                .filter(wanted -> request.path().equals(PeersResource.LOCAL)
+                        && MILLIS.matcher(wanted).matches())
                 .map(wanted -> Math.min(Long.parseLong(wanted), LONGEST_MILLIS))
                 .orElse(0L);
     }

@@ -408,7 +408,8 @@ public final class DiscoveryStage implements Stage, CauseSource {
                         settings,
                         found.edge(),
                         own,
-                        latestChoices.of(
+                        latestChoices
+                                .of(
                                         List.of(files.get(), offersByNode, prover.known()),
                                         () -> HopChoices.of(
                                                 settings, files.get().registry(), offersByNode, prover.known()))

@@ -74,7 +74,9 @@ final class PassedNames {
 
     /** Brings the routers in line with what the nodes say. */
     void follow(Configuration now, HopChoices fleet) {
-        through.follow(fleets.of(List.of(now, fleet), () -> fleet(now.registry(), fleet)), now.settings().templates());
+        through.follow(
+                fleets.of(List.of(now, fleet), () -> fleet(now.registry(), fleet)),
+                now.settings().templates());
         PassedOffers offers = through.offers();
         if (!offers.equals(told)) {
             told = offers;

@@ -32,6 +32,7 @@ final class DoorCertificates {
     private final Set<Asked> due = new LinkedHashSet<>();
     private Object authorities = List.of();
     private long lastSample = System.nanoTime();
+    private boolean allWell;
     private long trustSince = lastSample;
 
     /** A name at one proxy's address for HTTPS. */
@@ -55,6 +56,11 @@ final class DoorCertificates {
             ask(due.iterator().next());
         }
         return faults(authorityFiles);
+    }
+
+    /** Whether no handshake is due, so that a look at the same names would find what the last one found. */
+    boolean rests() {
+        return due.isEmpty() && allWell && System.nanoTime() - lastSample < PACE.toNanos();
     }
 
     private Optional<Asked> nextInTurn() {
@@ -95,11 +101,13 @@ final class DoorCertificates {
     private Map<Asked, DoorFault> faults(List<Path> authorityFiles) {
         Map<Asked, DoorFault> faults = new HashMap<>();
         Instant now = Instant.now();
+        allWell = true;
         Predicate<ShownChain> isTrusted =
                 chain -> trusted.computeIfAbsent(chain, _ -> CertificateFaults.isTrusted(chain, authorityFiles));
         seen.forEach((name, known) -> known.shown()
                 .flatMap(shown -> CertificateFaults.of(name.proxy(), name.host(), shown, isTrusted, now))
                 .ifPresent(fault -> {
+                    allWell = false;
                     if (known.confirmed()) {
                         faults.put(name, fault);
                     } else if (System.nanoTime() - known.at() >= SECOND_LOOK.toNanos()) {

@@ -108,6 +108,11 @@ final class DoorRouting {
         }
     }
 
+    /** When the routers were read last, by the nano clock. */
+    long lastRead() {
+        return read;
+    }
+
     /** The entry point at which the name has its router, if that ends TLS. */
     Optional<String> secureEntryPoint(ServedName name) {
         return fates.get(name) instanceof Fate.Routed routed

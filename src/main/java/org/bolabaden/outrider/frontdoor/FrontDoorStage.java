@@ -39,6 +39,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     private final DoorRouting routing;
     private final DoorCertificates certificates = new DoorCertificates();
     private @Nullable Named named;
+    private List<Long> certifiedBy = List.of();
     private volatile Map<ServedName, DoorFault> faults = Map.of();
 
     /**
@@ -96,7 +97,9 @@ public final class FrontDoorStage implements Stage, CauseSource {
         if (traefik.isPresent() && file.isPresent()) {
             found.putAll(routing.look(now.names(), traefik.get(), file.get()));
         }
-        if (rules.certificates()) {
+        List<Long> basis = List.of(now.plan(), routing.lastRead());
+        if (rules.certificates() && !(basis.equals(certifiedBy) && certificates.rests())) {
+            certifiedBy = basis;
             Map<ServedName, List<Asked>> doors = secureDoors(now.names(), running, traefik);
             Map<Asked, DoorFault> refused = certificates.look(
                     doors.values().stream().flatMap(List::stream).collect(Collectors.toSet()), now.authorities());
