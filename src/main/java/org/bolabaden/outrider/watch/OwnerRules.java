@@ -5,6 +5,7 @@ import org.bolabaden.outrider.discovery.OwnContainer;
 import org.bolabaden.outrider.probe.FailureReason;
 import org.bolabaden.outrider.probe.FailureReason.Kind;
 import org.bolabaden.outrider.probe.ProbeResult;
+import org.bolabaden.outrider.registry.HostName;
 
 /**
  * What a node concludes about its own container without a request. Pure.
@@ -37,7 +38,9 @@ record OwnerRules(OwnContainer container, List<Sign> ports, Sleep sleep) {
                                     port.proven() && port.failures() > 1 && port.failedBy(Kind.CONNECT_TIMEOUT));
             return silent ? dead() : Advice.ASK;
         }
-        if (!ports.stream().allMatch(port -> port.proven() || port.failedBy(Kind.REFUSED))) {
+        // A name may lead to another machine here than in Traefik's network.
+        boolean byAddress = container.ports().stream().allMatch(port -> HostName.isAddress(port.host()));
+        if (!ports.stream().allMatch(port -> port.proven() || (byAddress && port.failedBy(Kind.REFUSED)))) {
             return blind();
         }
         return switch (container.mayWake() ? sleep.step() : Sleep.Step.DEAD) {

@@ -68,6 +68,16 @@ class OwnContainersTest {
     }
 
     @Test
+    void aRefusalAtAHostNameThatWasNeverOpenIsNoSign() {
+        Endpoint named = new Endpoint("wiki", 80);
+        given(true, false, named);
+
+        own.seen(named, result(Optional.of(Kind.REFUSED), 0));
+
+        assertThat(own.advice(name)).isEqualTo(Advice.WELL);
+    }
+
+    @Test
     void aPortThatFallsSilentIsDeadAtTheSecondTimeout() {
         given(false, false, PORT);
         opens(PORT);
