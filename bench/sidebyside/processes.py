@@ -96,6 +96,7 @@ def cpu_seconds(pid: int) -> float:
     return time.clock_gettime(process_cpu_clock)
 
 
-def rss_mib(pid: int) -> float:
+def rss_mib(pid: int, part: str = "VmRSS") -> float:
+    """The resident memory, or a part of it such as RssAnon."""
     with open(f"/proc/{pid}/status") as status:
-        return next(int(line.split()[1]) for line in status if line.startswith("VmRSS:")) / 1024
+        return next(int(line.split()[1]) for line in status if line.startswith(f"{part}:")) / 1024

@@ -61,7 +61,7 @@ def measure(scratch: str, artefact: str, warm_up: int, window: int, say: Callabl
         memory = _idle(nodes, window)
         seconds, after = time.monotonic() - began, [_Reading.of(node) for node in nodes]
         rows = [_row(*columns, seconds) for columns in zip(nodes, before, after, memory)]
-    head = [f"idle for {window} s", "access log, requests a second", "requests at applications and login", "of a core", "RSS, MiB", "backends up"]
+    head = [f"idle for {window} s", "access log, requests a second", "requests at applications and login", "of a core", "RSS, MiB", "not of files", "backends up"]
     busiest = (after[0].threads - before[0].threads).most_common(8)
     threads = [[name, f"{100 * used / seconds:.2f} %"] for name, used in busiest]
     return figures.table(head, rows) + "\n" + figures.table([f"threads of {NODES[0]}", "of a core"], threads)
@@ -86,5 +86,6 @@ def _row(node: UsualNode, before: _Reading, after: _Reading, memory: list[float]
         str(after.asked - before.asked),
         f"{100 * (after.cpu - before.cpu) / seconds:.2f} %",
         f"{sum(memory) / len(memory):.0f} / {max(memory):.0f}",
+        f"{rss_mib(node.outrider.pid, 'RssAnon'):.0f}",
         "{} of {}".format(*node.backends_up()),
     ]
