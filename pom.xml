@@ -186,10 +186,18 @@
       <version>${re2j.version}</version>
     </dependency>
     <dependency>
-      <!-- Orders certificates. No code of ours leads to its Bouncy Castle, which so stays out of the native executable. -->
+      <!-- Orders certificates. -->
       <groupId>org.shredzone.acme4j</groupId>
       <artifactId>acme4j-client</artifactId>
       <version>${acme4j.version}</version>
+      <exclusions>
+        <exclusion>
+          <!-- No code of ours leads to it (SigningRequest, RenewalId). Where it is on the class path, the native executable
+               gets it all the same: 1.5 MB of code, and its tables. -->
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <!-- For what the native executable alone does: LinkedCalls, ExecutablePages, YoungHeap. -->
