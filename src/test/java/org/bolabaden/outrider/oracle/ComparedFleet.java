@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.Fleet;
 import org.bolabaden.outrider.fleet.FleetNode;
 import org.bolabaden.outrider.fleet.NodeTraefik;
+import org.bolabaden.outrider.fleet.PassedSites;
 import org.bolabaden.outrider.fleet.Source;
 import org.bolabaden.outrider.fleet.Visitor;
 
@@ -58,6 +59,7 @@ final class ComparedFleet implements AutoCloseable {
     private void install(FleetNode host, int number, String settings) {
         new StaticConfiguration(installation, number, host).apply(settings);
         host.label("shared", SharedFile.of(installation, host));
+        host.label("visitors", PassedSites.tlsOptions(fleet));
     }
 
     /** Replaces all containers by those of the batch, and waits until every node has heard of them. Returns what it waited for in vain. */

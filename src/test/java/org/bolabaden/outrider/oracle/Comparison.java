@@ -80,6 +80,9 @@ final class Comparison {
 
     private boolean isAnnounced(Difference difference, Discovered now) {
         Finding finding = difference.finding;
+        if (PassedSetUps.isAnnounced(finding, compared.installation(), now)) {
+            return true;
+        }
         String router = compared.routerLog().routerOf(difference.request);
         return now.whyNotAt(
                         finding.node(),

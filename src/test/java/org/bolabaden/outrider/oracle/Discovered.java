@@ -45,10 +45,20 @@ record Discovered(List<String> names, List<JsonNode> answers) {
         String rule = ruleOf(setUp, router);
         return HOST.matcher(rule)
                 .results()
-                .flatMap(host ->
-                        IntStream.rangeClosed(1, 3).mapToObj(node -> whyNotAt(node, setUp, router, host.group())))
+                .flatMap(host -> IntStream.rangeClosed(1, 3)
+                        .mapToObj(node ->
+                                whyNotAt(node, setUp, router, host.group()).or(() -> whyNotPassed(node, host.group()))))
                 .flatMap(Optional::stream)
                 .findFirst();
+    }
+
+    /** Why the node does not pass that host through to its owner, if it says so. */
+    Optional<String> whyNotPassed(int node, String host) {
+        return reason(
+                node,
+                "passed",
+                entry -> entry.path("host").asText().equals(host)
+                        && !entry.path("reason").asText().isEmpty());
     }
 
     /** Whether the node has proven the PROXY hop to the owner's entry point for that scheme. */

@@ -33,7 +33,7 @@ class PlantedFaultsIT {
     @ValueSource(strings = {"1010/3.6/PROXY/60", "1010/3.6/HEADERS/60"})
     void theOracleFindsEachFault(String named, @TempDir Path directory) throws IOException {
         Round round = Round.parseAll(named).getFirst();
-        List<SetUp> setUps = round.batches().getLast();
+        List<SetUp> setUps = round.httpBatches().getLast();
         try (ComparedFleet compared = new ComparedFleet(directory, round.installation())) {
             assertThat(compared.deploy(setUps)).isEmpty();
             assertThat(new Comparison(compared).findings(setUps))

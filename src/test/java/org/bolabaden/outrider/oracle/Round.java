@@ -41,6 +41,14 @@ record Round(long seed, String line, Hop hop, int setUps) {
     }
 
     List<List<SetUp>> batches() {
+        PassedSetUps passed = new PassedSetUps(new Dice(-seed), installation());
+        return httpBatches().stream()
+                .map(batch -> batch.stream().map(passed::orInsteadOf).toList())
+                .toList();
+    }
+
+    /** The same with HTTP routers alone. */
+    List<List<SetUp>> httpBatches() {
         SetUps generator = new SetUps(new Dice(~seed), installation());
         List<SetUp> all = IntStream.range(0, setUps)
                 .mapToObj(number -> generator.next(SetUp.id(number)))

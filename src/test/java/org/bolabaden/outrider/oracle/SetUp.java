@@ -38,6 +38,10 @@ record SetUp(String id, JsonNode containers, List<Probe> probes) {
                         .filter(container::has)
                         .forEach(section ->
                                 file.withObject("/http/" + section).setAll((ObjectNode) container.get(section))));
+        setUps.stream()
+                .flatMap(setUp -> setUp.containers.valueStream())
+                .filter(runs)
+                .forEach(container -> PassedSetUps.addLabels(container, host, file));
         return SERVER.matcher(Yaml.write(file)).replaceAll(server -> host.container(server.group(1)));
     }
 

@@ -1,0 +1,151 @@
+package org.bolabaden.outrider.oracle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.FleetNode;
+import org.bolabaden.outrider.fleet.PassedSites;
+import org.bolabaden.outrider.fleet.Source;
+import org.bolabaden.outrider.fleet.Visit;
+
+/**
+ * Draws set-ups whose names other nodes can only pass through: TCP routers, and hosts that ask for a client certificate. Each host is one
+ * container's, on one node or on two. A container has its TCP labels under {@code tcp}, and its servers are {@code tcp://NAME} or
+ * {@code tls://NAME}.
+ */
+record PassedSetUps(Dice dice, Installation installation) {
+    /** So many of a hundred set-ups are of this kind; the property changes that. */
+    private static final int PERCENT = Integer.getInteger("outrider.oracle.passed", 20);
+
+    private static final Pattern SERVER = Pattern.compile("(tcp|tls)://([\\w-]+)");
+    private static final List<String> SECTIONS = List.of("routers", "middlewares", "services");
+
+    /** That set-up, or now and then one of this kind in its place. */
+    SetUp orInsteadOf(SetUp other) {
+        return dice.chance(PERCENT) ? draw(other.id()) : other;
+    }
+
+    /** Adds the container's TCP labels to the host's file. */
+    static void addLabels(JsonNode container, FleetNode host, ObjectNode file) {
+        String labels = SERVER.matcher(container.path("tcp").toString())
+                .replaceAll(server -> PassedSites.address(
+                        host, server.group(2), server.group(1).equals("tls")));
+        SECTIONS.stream()
+                .filter(container.path("tcp")::has)
+                .forEach(section -> file.withObject("/tcp/" + section)
+                        .setAll((ObjectNode) Yaml.read("%s", labels).get(section)));
+    }
+
+    /**
+     * Whether the node says that it does not pass the host through, for one of the two causes that an installation can have: the first
+     * node's address leads to its internal entry point, or a wildcard router takes the connections. Any other reason has to go away.
+     */
+    static boolean isAnnounced(Finding finding, Installation installation, Discovered now) {
+        String reason =
+                now.whyNotPassed(finding.node(), finding.probe().visit().host()).orElse("");
+        return (installation.has(Trait.INTERNAL_AT_443)
+                        && reason.contains("not proven that " + now.names().getFirst()))
+                || (installation.has(Trait.WILDCARD_HOST) && reason.contains("wildcard-host@file takes the same name"));
+    }
+
+    private SetUp draw(String id) {
+        ObjectNode containers = Yaml.object();
+        List<Probe> probes = new ArrayList<>();
+        for (int count = dice.between(1, 2); count > 0; count--) {
+            ObjectNode container = containers.putObject(id + "-c" + count);
+            String host = id + (char) ('a' + count - 1) + ".example.org";
+            String name = id + "-r" + count;
+            probes.addAll(dice.chance(35) ? certified(name, host, container) : tcp(name, host, container));
+            int node = dice.between(1, 3);
+            container.set("nodes", Yaml.read("%s", dice.chance(25) ? List.of(node, node % 3 + 1) : List.of(node)));
+        }
+        if (dice.chance(25)) {
+            // An even priority below or above the named routers', whose own are odd.
+            String keys =
+                    "rule: 'HostSNIRegexp(`^%s[a-z][.]example[.]org$`)', ruleSyntax: v3, priority: %d, entryPoints: [websecure]"
+                            .formatted(id, dice.pick(List.of(2, 10, 12, 2000)));
+            tcpRouter(id + "-r00", keys, containers.putObject(id + "-all"));
+        }
+        return new SetUp(id, containers, probes);
+    }
+
+    private List<Probe> tcp(String name, String host, ObjectNode container) {
+        boolean internal = installation.has(Trait.INTERNAL_PORT) && dice.chance(30);
+        String entryPoints = internal
+                ? "entryPoints: [internal]"
+                : dice.pick("entryPoints: [websecure]", "entryPoints: [web, websecure]");
+        String rule = "HostSNI(`" + host + "`)";
+        String condition =
+                dice.pick(" && ClientIP(`10.99.0.48/28`)", " && !ClientIP(`198.51.100.99`)", " && ALPN(`mqtt`)");
+        boolean narrow = dice.chance(35);
+        if (narrow) {
+            tcpRouter(
+                    name + "1", "rule: '%s%s', priority: 1001, %s".formatted(rule, condition, entryPoints), container);
+        }
+        if (!narrow || dice.chance(40)) {
+            String either = dice.chance(30) ? " || HostSNI(`x-" + host + "`)" : "";
+            int priority = dice.pick(List.of(3, 11, 101));
+            tcpRouter(
+                    name + "2",
+                    "rule: '%s%s', priority: %d, %s".formatted(rule, either, priority, entryPoints),
+                    container);
+        }
+        return fromAll(Visit.of("https://" + host + (internal ? ":8443/" : "/")));
+    }
+
+    private void tcpRouter(String name, String keys, ObjectNode container) {
+        String tls = dice.pick("{passthrough: true}", "{passthrough: true}", "{}", "{options: visitors@file}");
+        ObjectNode labels = container.withObjectProperty("tcp");
+        ObjectNode router = (ObjectNode) Yaml.read("{%s, tls: %s, service: %s}", keys, tls, name);
+        labels.withObjectProperty("routers").set(name, router);
+        labels.withObjectProperty("services")
+                .set(
+                        name,
+                        Yaml.read(
+                                "loadBalancer: {servers: [{address: '%s://%s'}]}",
+                                tls.contains("pass") ? "tls" : "tcp", name));
+        if (dice.chance(35)) {
+            String range = dice.pick("10.0.0.0/8", "198.51.100.200/32", "10.99.0.48/28");
+            labels.withObjectProperty("middlewares").set(name, Yaml.read("ipAllowList: {sourceRange: [%s]}", range));
+            router.putArray("middlewares").add(name);
+        }
+    }
+
+    private List<Probe> certified(String name, String host, ObjectNode container) {
+        String rule = "Host(`" + host + "`)";
+        certifiedRouter(name + "1", rule + (dice.chance(20) ? " && PathPrefix(`/api`)" : ""), container);
+        if (dice.chance(30)) {
+            certifiedRouter(name + "2", rule + " && PathPrefix(`/admin`)", container);
+        }
+        // The entry point's logins and lists answer before the 421 of a node, and let this visitor in.
+        Visit reused = Visit.of("https://x-" + host + dice.pick("/api", "/.well-known/x"))
+                .with("Host", host);
+        return Stream.concat(
+                        Stream.of("/api", "/admin", "/.well-known/x")
+                                .flatMap(path -> fromAll(Visit.of("https://" + host + path)).stream()),
+                        Stream.of(new Probe(Source.CDN, reused.loggedIn())))
+                .toList();
+    }
+
+    private void certifiedRouter(String name, String rule, ObjectNode container) {
+        ObjectNode router = (ObjectNode) Yaml.read(
+                "{rule: '%s', entryPoints: [websecure], tls: {options: visitors@file}, service: %s}", rule, name);
+        if (dice.chance(40)) {
+            router.putArray("middlewares").add(dice.pick(SharedFile.MIDDLEWARES) + "@file");
+        }
+        container.withObjectProperty("routers").set(name, router);
+        container
+                .withObjectProperty("services")
+                .set(name, Yaml.read("loadBalancer: {servers: [{url: 'container://%s'}]}", name));
+    }
+
+    private List<Probe> fromAll(Visit visit) {
+        return Stream.of(Source.values())
+                .filter(source -> source != Source.LAN || !installation.has(Trait.INTERNAL_AT_443))
+                .flatMap(source -> Stream.of(visit, visit.withCertificate()).map(one -> new Probe(source, one)))
+                .toList();
+    }
+}
