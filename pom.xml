@@ -24,6 +24,7 @@
     <openapi.version>4.3.5</openapi.version>
     <re2j.version>1.8</re2j.version>
     <acme4j.version>4.0.0</acme4j.version>
+    <bouncycastle.version>1.84</bouncycastle.version>
     <jspecify.version>1.0.0</jspecify.version>
     <errorprone.version>2.48.0</errorprone.version>
     <nullaway.version>0.13.4</nullaway.version>
@@ -198,6 +199,13 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <!-- For the compiler alone: an overload of acme4j's Order.execute names one of its classes. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <!-- For what the native executable alone does: LinkedCalls, ExecutablePages, YoungHeap. -->
