@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.certificates.CertificateStage;
 import org.bolabaden.outrider.certificates.edge.EdgeWatch;
+import org.bolabaden.outrider.certificates.order.AccountProofs;
 import org.bolabaden.outrider.certificates.order.AuthorityClock;
 import org.bolabaden.outrider.certificates.order.OrderStage;
 import org.bolabaden.outrider.discovery.DiscoveryStage;
@@ -220,7 +221,15 @@ class SidecarWiring {
                         .map(actual -> actual.worker().pid()),
                 events,
                 certificateTime);
-        OrderStage orders = new OrderStage(certificates, discovery::own, state, readers, events, certificateTime);
+        OrderStage orders = new OrderStage(
+                certificates,
+                new AccountProofs(account ->
+                        peers.token().proofOfAccount(now.get().peers().tokenFile(), account)),
+                discovery::own,
+                state,
+                readers,
+                events,
+                certificateTime);
         certificates.orderBy(orders);
         certificates.onNews(peers::publishSoon);
         peers.watchCertificates(certificates::heard);

@@ -22,6 +22,7 @@ final class OrderDesk {
     private final OrderBook book;
     private final OrderFiles files;
     private final FleetCertificates fleet;
+    private final AccountProofs proofs;
     private final Supplier<List<WantedSet>> wanted;
     private Map<String, Optional<OrderReport>> parsed = Map.of();
     private String published = "";
@@ -32,11 +33,13 @@ final class OrderDesk {
             CertificateSettings settings,
             OrderFiles files,
             FleetCertificates fleet,
+            AccountProofs proofs,
             Supplier<List<WantedSet>> wanted,
             AuthorityClock clock) {
         this.settings = settings;
         this.files = files;
         this.fleet = fleet;
+        this.proofs = proofs;
         this.wanted = wanted;
         this.authority = new AcmeAuthority(
                 settings.directory(), settings.caFile(), settings.email().orElseThrow(), files.account());
@@ -81,7 +84,7 @@ final class OrderDesk {
                         watch.windows()),
                 watch.now());
         files.save(book.toKeep());
-        String text = OrderReportJson.write(book.report());
+        String text = proofs.added(OrderReportJson.write(book.report()));
         if (!text.equals(published)) {
             published = text;
             fleet.publish(text);
@@ -91,8 +94,11 @@ final class OrderDesk {
     private List<OrderReport> reports(List<CertificateReport> told) {
         Map<String, Optional<OrderReport>> before = parsed;
         Map<String, Optional<OrderReport>> now = new LinkedHashMap<>();
-        told.forEach(report -> now.computeIfAbsent(
-                report.orders(), text -> before.containsKey(text) ? before.get(text) : OrderReportJson.read(text)));
+        told.stream()
+                .map(CertificateReport::orders)
+                .filter(proofs::holdsFor)
+                .forEach(orders -> now.computeIfAbsent(
+                        orders, text -> before.containsKey(text) ? before.get(text) : OrderReportJson.read(text)));
         parsed = now;
         return now.values().stream().flatMap(Optional::stream).toList();
     }

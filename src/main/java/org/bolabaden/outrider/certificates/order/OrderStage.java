@@ -36,6 +36,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private static final Duration LONGEST_ROUND = Duration.ofMinutes(20);
 
     private final FleetCertificates fleet;
+    private final AccountProofs proofs;
     private final Supplier<Optional<NodeOffers>> offers;
     private final AuthorityClock clock;
     private final OrderFiles files;
@@ -58,16 +59,26 @@ public final class OrderStage implements Stage, CertificateOrderer {
      */
     public OrderStage(
             FleetCertificates fleet,
+            AccountProofs proofs,
             Supplier<Optional<NodeOffers>> offers,
             Path stateDirectory,
             Vertx visitors,
             EventSink events,
             AuthorityClock clock) {
-        this(fleet, offers, stateDirectory, visitors, events, clock, () -> ChallengeWays.ofTheMachine(visitors));
+        this(
+                fleet,
+                proofs,
+                offers,
+                stateDirectory,
+                visitors,
+                events,
+                clock,
+                () -> ChallengeWays.ofTheMachine(visitors));
     }
 
     OrderStage(
             FleetCertificates fleet,
+            AccountProofs proofs,
             Supplier<Optional<NodeOffers>> offers,
             Path stateDirectory,
             Vertx visitors,
@@ -75,6 +86,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
             AuthorityClock clock,
             Supplier<ChallengeWays> ways) {
         this.fleet = fleet;
+        this.proofs = proofs;
         this.offers = offers;
         this.clock = clock;
         this.ways = ways;
@@ -118,8 +130,8 @@ public final class OrderStage implements Stage, CertificateOrderer {
         if (settings.isEmpty()
                 ? desk.isPresent()
                 : desk.filter(open -> open.isFor(settings.get())).isEmpty()) {
-            desk = settings.map(
-                    other -> new OrderDesk(now.settings().node(), other, files, fleet, () -> wanted(other), clock));
+            desk = settings.map(other ->
+                    new OrderDesk(now.settings().node(), other, files, fleet, proofs, () -> wanted(other), clock));
             clock.set(Optional.empty());
             follower.wake();
         }

@@ -76,6 +76,11 @@ public final class PeerKey {
         return MessageDigest.isEqual(key.getEncoded(), other.key.getEncoded());
     }
 
+    /** That the account with that thumbprint belongs to a node that knows the token. */
+    String proofOfAccount(String thumbprint) {
+        return mac(bytes("ACME account"), bytes(thumbprint));
+    }
+
     /** A key for another purpose, whose proofs are worthless for this one. */
     PeerKey derived(String purpose, String what, String forKey) {
         return new PeerKey(macOf(bytes(purpose), bytes(what), bytes(forKey)));

@@ -50,6 +50,15 @@ public final class PeerToken {
         }
     }
 
+    /** The proof of an account at a certificate authority; empty without a token that is fit for certificates. Blocks as {@link #read} does. */
+    public Optional<String> proofOfAccount(Optional<Path> file, String thumbprint) {
+        try {
+            return Optional.of(keyForCertificates(file).proofOfAccount(thumbprint));
+        } catch (IOException unfit) {
+            return Optional.empty();
+        }
+    }
+
     /**
      * The key of a token that may protect the private keys of certificates. Blocks as {@link #read} does.
      *

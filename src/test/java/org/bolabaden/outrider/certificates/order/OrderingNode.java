@@ -65,7 +65,15 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
         Configuration running = new Configuration(settings, files.registry(settings), Instant.now());
         AuthorityClock clock = new AuthorityClock(Clock.offset(Clock.systemUTC(), clockError));
         CertificateStage held = new CertificateStage(this, Optional::empty, events::add, clock);
-        orders = new OrderStage(held, Optional::empty, settings.stateDir(), vertx, events::add, clock, this::ways);
+        orders = new OrderStage(
+                held,
+                AccountProofsTest.under("the token"),
+                Optional::empty,
+                settings.stateDir(),
+                vertx,
+                events::add,
+                clock,
+                this::ways);
         held.orderBy(orders);
         held.onNews(this::tellPeers);
         held.configure(running);
