@@ -43,7 +43,7 @@ record NewPools(Map<String, Instant> told) {
     Stream<Event> events(List<SharedRoute> routes) {
         return pools(routes)
                 .filter(pool -> !told.containsKey(pool.route().host()))
-                .map(pool -> Event.warn("route_pooled").service(pool.name()).reason(what(pool) + ". " + REMEDY));
+                .map(pool -> Event.info("route_pooled").service(pool.name()).reason(what(pool) + ". " + REMEDY));
     }
 
     /** For a day, {@code status} names the new pools, the latest first. They are no fault. */
