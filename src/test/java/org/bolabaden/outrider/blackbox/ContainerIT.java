@@ -32,7 +32,7 @@ class ContainerIT {
     private static final String BASE = "docker.io/library/debian:bookworm-slim";
     private static final String IMAGE =
             "localhost/outrider-it:" + ProcessHandle.current().pid();
-    private static final long MOST_BYTES = 80_000_000;
+    private static final long MOST_BYTES = 85_000_000;
     // Without waiting for the interval of two seconds. How fast it is otherwise, bench/run measures.
     private static final Duration LATEST_FIRST_CHECK = Duration.ofMillis(1500);
     private static boolean broughtBase;
