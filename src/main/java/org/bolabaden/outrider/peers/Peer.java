@@ -19,6 +19,7 @@ import org.bolabaden.outrider.registry.NodeName;
  * @param view what it said last, even if that was to an earlier process; empty: nothing yet
  * @param sentToken whether it is sent the token of {@code peers.token_file} itself, as earlier releases want it
  * @param relay the peer that passes its reports on while it does not answer this node's own questions
+ * @param mistaken whether the last question had a wrong answer, such as another node's. That is no missing link, and no peer covers it up
  */
 public record Peer(
         NodeName node,
@@ -30,7 +31,8 @@ public record Peer(
         Optional<String> fault,
         Optional<NodeReport> view,
         boolean sentToken,
-        Optional<NodeName> relay) {
+        Optional<NodeName> relay,
+        boolean mistaken) {
     // As a backend: one lost packet, or a restart, is no news.
     static final int FALL = 3;
     // A store that was emptied has everybody back within an interval.
@@ -57,7 +59,8 @@ public record Peer(
                 Optional.empty(),
                 remembered,
                 false,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     /** Whether it answers. */
@@ -66,16 +69,26 @@ public record Peer(
     }
 
     Peer at(URI other) {
-        return new Peer(node, other, contact, since, failures, heard, fault, view, sentToken, relay);
+        return new Peer(node, other, contact, since, failures, heard, fault, view, sentToken, relay, mistaken);
     }
 
     Peer sentToken(boolean itself) {
-        return new Peer(node, url, contact, since, failures, heard, fault, view, itself, relay);
+        return new Peer(node, url, contact, since, failures, heard, fault, view, itself, relay, mistaken);
     }
 
     Peer answered(Optional<NodeReport> news, Instant now) {
         Peer heard = new Peer(
-                node, url, contact, since, 0, Optional.of(now), fault, latest(news, now), sentToken, Optional.empty());
+                node,
+                url,
+                contact,
+                since,
+                0,
+                Optional.of(now),
+                fault,
+                latest(news, now),
+                sentToken,
+                Optional.empty(),
+                mistaken);
         return heard.become(Contact.UP, now, 0, Optional.empty());
     }
 
@@ -91,13 +104,15 @@ public record Peer(
                 fault,
                 latest(news, now),
                 sentToken,
-                Optional.of(by));
-        return failures == 0 ? this : heard.become(Contact.UP, now, failures, fault);
+                Optional.of(by),
+                mistaken);
+        return failures == 0 || mistaken ? this : heard.become(Contact.UP, now, failures, fault);
     }
 
     /** The peer that passed its reports on does so no longer. */
     Peer unrelayed(Instant now) {
-        Peer alone = new Peer(node, url, contact, since, failures, heard, fault, view, sentToken, Optional.empty());
+        Peer alone = new Peer(
+                node, url, contact, since, failures, heard, fault, view, sentToken, Optional.empty(), mistaken);
         return relay.isEmpty() ? this : alone.become(failures >= FALL ? Contact.DOWN : contact, now, failures, fault);
     }
 
@@ -116,11 +131,29 @@ public record Peer(
     }
 
     private Peer become(Contact next, Instant now, int misses, Optional<String> why) {
-        return new Peer(node, url, next, next == contact ? since : now, misses, heard, why, view, sentToken, relay);
+        return new Peer(
+                node, url, next, next == contact ? since : now, misses, heard, why, view, sentToken, relay, mistaken);
     }
 
     Peer failed(String why, Instant now) {
         return failed(why, now, contact == Contact.UNKNOWN ? FALL_AT_FIRST : FALL);
+    }
+
+    /** The same after a question had no answer, or a wrong one. */
+    Peer failed(String why, boolean wrongAnswer, Instant now) {
+        Peer judged = new Peer(
+                node,
+                url,
+                contact,
+                since,
+                failures,
+                heard,
+                fault,
+                view,
+                sentToken,
+                relay.filter(any -> !wrongAnswer),
+                wrongAnswer);
+        return judged.failed(why, now);
     }
 
     /** Its key is not in the store. */

@@ -62,6 +62,15 @@ final class PeerPolling implements AutoCloseable {
      */
     private record Heard(PeerClient.Answer answer, boolean byToken) {}
 
+    /** An answer has come that does not prove the token. */
+    private static final class NotBelieved extends Exception {
+        private static final long serialVersionUID = 1;
+
+        NotBelieved(String why) {
+            super(why, null, false, false);
+        }
+    }
+
     /**
      * Begins to ask.
      *
@@ -140,7 +149,9 @@ final class PeerPolling implements AutoCloseable {
             return Outcome.FAILED;
         }
         if (heard == null) {
-            return fail(silence == null ? "no answer" : String.valueOf(silence.getMessage()));
+            return fail(
+                    silence == null ? "no answer" : String.valueOf(silence.getMessage()),
+                    silence instanceof NotBelieved);
         }
         PeerClient.Answer answer = heard.answer();
         if (answer.status() == NOT_MODIFIED && tag.isPresent() && tag.equals(answer.tag())) {
@@ -194,9 +205,15 @@ final class PeerPolling implements AutoCloseable {
     }
 
     private Outcome fail(String why) {
+        return fail(why, true);
+    }
+
+    private Outcome fail(String why, boolean answered) {
         tag = Optional.empty();
         if (line.isRelayed()) {
             listener.unrelayed(line.about());
+        } else if (answered) {
+            listener.mistaken(peer, url + ": " + why);
         } else {
             listener.failed(peer, url + ": " + why);
         }
@@ -257,7 +274,7 @@ final class PeerPolling implements AutoCloseable {
 
         /** Who is not believed keeps no connection: the peer itself may listen there soon, and is to be sent the next question. */
         private Future<Heard> refused(PeerClient.Answer answer, String why) {
-            return answer.connection().close().transform(closed -> Future.failedFuture(why));
+            return answer.connection().close().transform(closed -> Future.failedFuture(new NotBelieved(why)));
         }
 
         /** Whether the token itself may be sent there now. */

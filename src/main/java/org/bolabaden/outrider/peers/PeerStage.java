@@ -142,7 +142,12 @@ public final class PeerStage implements Stage {
         change(now -> now.answered(peer, news, clock.instant()).sentToken(peer, byToken));
     }
 
-    /** No answer, or no good one. */
+    /** An answer that does not count. */
+    void mistaken(NodeName peer, String why) {
+        change(now -> now.mistaken(peer, why, clock.instant()));
+    }
+
+    /** No answer. */
     void failed(NodeName peer, String why) {
         change(now -> now.failed(peer, why, clock.instant()));
     }

@@ -114,9 +114,14 @@ public final class Peers implements DrainSource {
         return changed(node, member -> member.sentToken(itself));
     }
 
-    /** The same after a question to that one had no good answer. */
+    /** The same after a question to that one had no answer. */
     public Peers failed(NodeName node, String why, Instant now) {
-        return changed(node, member -> member.failed(why, now));
+        return changed(node, member -> member.failed(why, false, now));
+    }
+
+    /** The same after that one, or what listens in its place, has given a wrong answer. */
+    Peers mistaken(NodeName node, String why, Instant now) {
+        return changed(node, member -> member.failed(why, true, now));
     }
 
     /** The same after {@code by} has passed on the report of that one; empty: as before. */
@@ -144,7 +149,7 @@ public final class Peers implements DrainSource {
     Map<NodeName, NodeName> relays() {
         Map<NodeName, NodeName> relays = new LinkedHashMap<>();
         for (Peer member : members.values()) {
-            List<NodeName> ways = shared || member.failures() == 0 ? List.of() : waysTo(member);
+            List<NodeName> ways = shared || member.failures() == 0 || member.mistaken() ? List.of() : waysTo(member);
             if (!ways.isEmpty()) {
                 relays.put(member.node(), member.relay().orElse(ways.get(member.failures() % ways.size())));
             }

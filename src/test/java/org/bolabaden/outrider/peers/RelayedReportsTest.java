@@ -59,6 +59,15 @@ class RelayedReportsTest {
     }
 
     @Test
+    void aWrongAnswerIsNoMissingLinkAndNoOtherPeerCoversItUp() {
+        Peers wrong = relayed.mistaken(THREE, "it is the sidecar of node4", NOW);
+
+        assertThat(wrong.relays()).isEmpty();
+        assertThat(three(wrong.relayed(THREE, TWO, Optional.empty(), NOW)).contact())
+                .isEqualTo(Peer.Contact.DOWN);
+    }
+
+    @Test
     void aReportThatComesByTheOtherPeerAfterTheNodesOwnAnswerIsDropped() {
         Peers mended = relayed.answered(THREE, report(THREE, "c", Map.of()), NOW)
                 .relayed(THREE, TWO, report(THREE, "b", Map.of()), NOW);
