@@ -75,7 +75,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
     private volatile Map<NodeName, NodeOffers> offersByNode;
     private volatile List<WatchedBackend> watched = List.of();
     private volatile Runnable watcher = () -> {};
-    private volatile Set<String> vouched = Set.of();
+    private final Vouching vouching = new Vouching();
 
     // Of the worker.
     private final LinkWatch links;
@@ -257,13 +257,20 @@ public final class DiscoveryStage implements Stage, CauseSource {
 
     /** The keys of this node's routes whose containers it vouches for to the others. */
     public Set<String> vouched() {
-        return vouched;
+        return vouching.routes();
     }
 
     /** Tells the others at once. Never blocks. */
     public void vouch(Set<String> routes) {
-        vouched = routes;
+        vouching.found(routes);
         news.run();
+    }
+
+    /** Vouches for no route of those hosts, whose requests this node's Traefik gives to another router. The peers then ask the names. */
+    public void misrouted(Set<String> hosts) {
+        if (vouching.misrouted(hosts)) {
+            news.run();
+        }
     }
 
     /** Something was heard from a peer. Never blocks; any thread. */

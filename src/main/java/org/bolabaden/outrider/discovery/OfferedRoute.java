@@ -101,6 +101,11 @@ public record OfferedRoute(
         return host + " " + router;
     }
 
+    /** The host in a {@link #key}. */
+    static String hostOf(String key) {
+        return key.substring(0, Math.max(0, key.indexOf(' ')));
+    }
+
     boolean isUnderSameRule(OfferedRoute other) {
         return host.equals(other.host) && rule.equals(other.rule);
     }

@@ -9,7 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.frontdoor.DoorCertificates.Asked;
@@ -46,12 +48,14 @@ public final class FrontDoorStage implements Stage, CauseSource {
      * What it reads.
      *
      * @param haproxyAnswers false while there is no HAProxy to look at
+     * @param misrouted is told the hosts whose requests Traefik does not give to their routers
      */
     public record Inputs(
             Supplier<Optional<PlanUpdate>> plan,
             Supplier<List<OutputStatus>> outputs,
             TraefikPoller traefik,
-            BooleanSupplier haproxyAnswers) {}
+            BooleanSupplier haproxyAnswers,
+            Consumer<Set<String>> misrouted) {}
 
     /** What follows from one plan. */
     private record Named(long plan, List<ServedName> names, List<Path> authorities) {}
@@ -78,6 +82,9 @@ public final class FrontDoorStage implements Stage, CauseSource {
         Optional<PlanUpdate> update = inputs.plan().get();
         Optional<FrontDoorRules> rules =
                 update.flatMap(one -> one.running().settings().healthChecks().frontDoor());
+        if (rules.isEmpty()) {
+            inputs.misrouted().accept(Set.of());
+        }
         publish(rules.isPresent() ? look(update.orElseThrow(), rules.get()) : Map.of());
         return PACE;
     }
@@ -97,6 +104,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
         if (traefik.isPresent() && file.isPresent()) {
             found.putAll(routing.look(now.names(), traefik.get(), file.get()));
         }
+        inputs.misrouted().accept(found.keySet().stream().map(ServedName::host).collect(Collectors.toSet()));
         List<Long> basis = List.of(now.plan(), routing.lastRead());
         if (rules.certificates() && !(basis.equals(certifiedBy) && certificates.rests())) {
             certifiedBy = basis;
