@@ -36,8 +36,17 @@ import org.junit.jupiter.api.io.TempDir;
  * something is over is that time passes.
  */
 class AlertsIT {
-    /** A node that is cut off, and a store, take networks of their own: {@link IsolationIT} and {@link PeerStoreIT} look at their metrics. */
-    private static final Set<String> NOT_BROKEN_HERE = Set.of("OutriderNodeIsolated", "OutriderPeerStoreDown");
+    /**
+     * These take networks, visitors or an edge of their own. IsolationIT, PeerStoreIT, VisitorsResultsIT and EdgeCertificateIT look at their
+     * metrics, and promtool tests their rules.
+     */
+    private static final Set<String> NOT_BROKEN_HERE = Set.of(
+            "OutriderNodeIsolated",
+            "OutriderPeerStoreDown",
+            "OutriderBackendEjected",
+            "OutriderSiteFailing",
+            "OutriderEdgeCertificateExpiresSoon",
+            "OutriderEdgeCertificateAboutToExpire");
 
     // Each takes seconds; a machine that is busy takes its time.
     private static final Duration PATIENCE = Duration.ofMinutes(3);

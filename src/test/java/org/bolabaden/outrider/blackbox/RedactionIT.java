@@ -62,6 +62,7 @@ class RedactionIT {
         commands.put("import", List.of("import --docker /no-such-socket"));
         commands.put("incidents", List.of("incidents", "incidents SERVICE --json"));
         commands.put("failovers", List.of("failovers"));
+        commands.put("certificates", List.of("certificates", "certificates --json"));
         commands.put("drain", List.of("drain n2 --reason test"));
         commands.put("undrain", List.of("undrain n2"));
         commands.put("drains", List.of("drains"));
