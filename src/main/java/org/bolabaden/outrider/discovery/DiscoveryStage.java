@@ -373,6 +373,8 @@ public final class DiscoveryStage implements Stage, CauseSource {
             boolean other = followClaims(files.get());
             other |= remerge(files.get());
             watcher.run();
+            // Before the other routers: these refuse what a wildcard would serve without a client certificate.
+            passed.follow(now, choices());
             // The first files wait for the nodes, and only a new plan ends that wait.
             boolean lastAnswered = awaiting && !awaitsNodes();
             awaiting &= !lastAnswered;
@@ -380,7 +382,6 @@ public final class DiscoveryStage implements Stage, CauseSource {
                 changed.run();
             }
             // After visitors have what is new: a disk may take its time.
-            passed.follow(now, choices());
             owners.tell(merged);
             if (!latest.equals(written) || kept.isBehind()) {
                 written = latest;

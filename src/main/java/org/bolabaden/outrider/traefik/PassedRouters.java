@@ -77,12 +77,16 @@ public record PassedRouters(
     }
 
     public boolean isEmpty() {
-        return tcp.isEmpty() && proofs.isEmpty();
+        return !hasTcpRouters() && misdirected.isEmpty();
+    }
+
+    private boolean hasTcpRouters() {
+        return !tcp.isEmpty() || !proofs.isEmpty();
     }
 
     public String text() {
         return "# Written by Outrider: these connections are passed through to the nodes that have their names.\ntcp:\n"
-                + (isEmpty() ? "" : "  routers:\n")
+                + (hasTcpRouters() ? "  routers:\n" : "")
                 + Stream.concat(tcp.stream(), proofRouters()).map(this::router).collect(Collectors.joining())
                 + "  services:\n    \"" + CLOSED + mark + "\": {loadBalancer: {servers: []}}\n"
                 + tcp.stream()
