@@ -1,3 +1,4 @@
+# A wildcard router keeps the other nodes from passing the host through, and must not serve it without the certificate.
 installation:
   line: "3.7"
   hop: HEADERS
@@ -19,6 +20,11 @@ setUps:
           tls:
             options: visitors@file
           service: s50008-r11
+      services:
+        s50008-r11:
+          loadBalancer:
+            servers:
+            - url: container://s50008-r11
       nodes:
       - 2
   probes:
