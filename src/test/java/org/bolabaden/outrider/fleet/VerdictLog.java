@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 
-/** Reads one node's verdict twice a second, and finds the visitors whom the node failed while it said that all is well. */
+/** Reads one node's verdict twice a second, and finds the visitors that the node failed while it said that all is well. */
 final class VerdictLog implements AutoCloseable {
     private static final Duration PACE = Duration.ofMillis(500);
 
