@@ -18,7 +18,8 @@ import org.bolabaden.outrider.registry.Service;
 final class HopModels {
     // There is no other node to try, so a slow handshake is better than none.
     private static final long DIRECT_CONNECT_MILLIS = 3_000;
-    private static final long LEAST_CONNECT_MILLIS = 500;
+    // The limit includes the handshake: two or three round trips, which may take 300 ms each.
+    private static final long LEAST_CONNECT_MILLIS = 1_000;
 
     private HopModels() {}
 
