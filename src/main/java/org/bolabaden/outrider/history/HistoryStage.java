@@ -33,16 +33,19 @@ import org.bolabaden.outrider.overview.Overview;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Stage;
 
-/** Looks at the overview every few seconds, and keeps what it saw in {@code state_dir/history}. Nobody who asks waits for a write. */
+/**
+ * Samples the overview every few seconds, and keeps incidents, uptime and events in {@code state_dir/history}. Readers
+ * never wait for a write.
+ */
 public final class HistoryStage implements Stage {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
-    // What a power cut takes of the uptime at the most; more often would wear an SD card for nothing.
+    // A power cut loses at most this much of the uptime. Writing more often would wear an SD card for nothing.
     private static final Duration BETWEEN_WRITES = Duration.ofMinutes(5);
     static final long INCIDENT_BYTES = 2_000_000;
     private static final int MOST_UNWRITTEN = 5_000;
     private static final int BACKENDS_PER_INTERVAL = 500;
     private static final int MOST_INTERVALS = 15;
-    // While all is well and no event comes, a look finds nothing new.
+    // While all is well and no event comes, a sample finds nothing new, so only every fourth turn takes one.
     private static final int RESTING_INTERVALS = 4;
     private static final String OPEN = "open.json";
 
@@ -56,27 +59,28 @@ public final class HistoryStage implements Stage {
     private final Uptimes uptimes;
     private final Map<String, Instant> down;
     private final ReentrantLock writing = new ReentrantLock();
-    // Guarded by this.
+    // The next three fields are guarded by this object's lock.
     private final OpenIncidents open;
     private final List<Incident> unwritten = new ArrayList<>();
     private final Map<String, LastMinute> traffic = new HashMap<>();
-    // Of who writes.
+    // The next fields are used only by the thread that writes.
     private StillOpen written;
     private Instant uptimeWritten;
     private boolean begun;
-    // Of the worker.
-    private Optional<Sample> well = Optional.empty();
-    private Optional<Instant> rested = Optional.empty();
+    // The last sample, if it had no fault. Only the worker's thread uses this field and the next.
+    private Optional<Sample> lastHealthySample = Optional.empty();
+    private Optional<Instant> skippedUntil = Optional.empty();
     private final AtomicInteger quietTurns = new AtomicInteger();
 
     private volatile Map<String, Condition> services = Map.of();
 
     /**
-     * One look.
+     * One sample of the node's state.
      *
-     * @param micros how long the checks of a service take; 0: none passes
+     * @param micros how long the checks of a service take; 0 if none passes
      * @param counters by proxy and service
-     * @param unproven the backends that no check has found alive, by {@code service/host:port}, with since when each is down, if it is
+     * @param unproven the backends that no check has found alive, by {@code service/host:port}, each with the time
+     *     since which it is down, if it is
      */
     public record Sample(
             Overview overview,
@@ -85,7 +89,9 @@ public final class HistoryStage implements Stage {
             Map<String, Optional<Instant>> unproven,
             int backends) {}
 
-    /** Reads what was open; all else when it is needed. */
+    /**
+     * Reads the incidents that were open when the last process ended. The other files are read when they are needed.
+     */
     public HistoryStage(Path stateDirectory, String node, Supplier<Sample> samples, EventLog log, InstantSource clock) {
         this.directory = stateDirectory.resolve("history");
         this.samples = samples;
@@ -111,7 +117,8 @@ public final class HistoryStage implements Stage {
                 bug -> log.emit(Event.warn("internal_fault").reason("history: " + bug)));
     }
 
-    // It has no heartbeat: a disk that hangs here is no reason to restart what steers the proxies.
+    // The history's worker has no heartbeat: a disk that hangs here is no reason to restart the process that steers the
+    // proxies.
     @Override
     public void start() {
         worker.start();
@@ -121,27 +128,31 @@ public final class HistoryStage implements Stage {
         if (!begun) {
             begun = true;
             clearUnfinished();
-            // The first checks go first.
+            // The first sample waits, so that the first health checks run before it.
             return INTERVAL.dividedBy(2);
         }
         int quiet = quietTurns.incrementAndGet();
-        if (well.isPresent() && quiet > RESTING_INTERVALS && quiet % RESTING_INTERVALS != 0) {
-            rested = Optional.of(clock.instant());
+        if (lastHealthySample.isPresent() && quiet > RESTING_INTERVALS && quiet % RESTING_INTERVALS != 0) {
+            skippedUntil = Optional.of(clock.instant());
             return INTERVAL;
         }
         Sample sample = look();
-        well = Optional.of(sample).filter(seen -> seen.overview().causes().isEmpty());
-        // A look costs as there are backends, and shall stay a small part of what their checks cost.
+        lastHealthySample =
+                Optional.of(sample).filter(seen -> seen.overview().causes().isEmpty());
+        // The cost of a sample grows with the number of backends, and must stay a small part of what their checks cost.
         return INTERVAL.multipliedBy(Math.clamp(sample.backends() / BACKENDS_PER_INTERVAL, 1, MOST_INTERVALS));
     }
 
-    /** Of a process that died while it wrote: most of these files are not written again for a long time, or never. */
+    /**
+     * Removes the temporary files of a process that died while writing. Most history files are not written again for a
+     * long time, or ever.
+     */
     private void clearUnfinished() {
         writing.lock();
         try {
             AtomicFile.clear(directory);
         } catch (IOException notThere) {
-            // Who writes there tells what is wrong with it.
+            // The next write reports what is wrong with the directory.
         } finally {
             writing.unlock();
         }
@@ -150,7 +161,7 @@ public final class HistoryStage implements Stage {
     Sample look() {
         writing.lock();
         try {
-            countRest();
+            countSkippedTurns();
             Sample sample = samples.get();
             Instant now = clock.instant();
             take(sample, now);
@@ -165,11 +176,16 @@ public final class HistoryStage implements Stage {
         }
     }
 
-    /** A fault that the next look finds did not begin during the turns without a look. */
-    private void countRest() {
-        rested.filter(until -> !uptimes.isAnotherDay(until))
-                .ifPresent(until -> well.ifPresent(sample -> uptimes.count(sample.overview(), sample.micros(), until)));
-        rested = Optional.empty();
+    /**
+     * Counts the turns without a sample as healthy time, so that a fault which the next sample finds is not dated back
+     * to them.
+     */
+    private void countSkippedTurns() {
+        skippedUntil
+                .filter(until -> !uptimes.isAnotherDay(until))
+                .ifPresent(until -> lastHealthySample.ifPresent(
+                        sample -> uptimes.count(sample.overview(), sample.micros(), until)));
+        skippedUntil = Optional.empty();
     }
 
     private synchronized void take(Sample sample, Instant now) {
@@ -203,19 +219,22 @@ public final class HistoryStage implements Stage {
         }
     }
 
-    /** The same, each cause with the time at which it began. */
+    /** Returns the overview with each cause dated to the time at which it began. */
     public synchronized Overview dated(Overview overview) {
         return overview.with(open::dated);
     }
 
-    /** Since when the backend has that verdict, over restarts too. */
+    /** Returns since when the backend has had that verdict. For a backend that is down, the time survives restarts. */
     public Instant since(BackendId backend, Verdict verdict) {
         return verdict.status() == Verdict.Status.DOWN
                 ? down.getOrDefault(backend.toString(), verdict.since())
                 : verdict.since();
     }
 
-    /** Those that go on, then those that ended last; of that service or node alone, if one is named. */
+    /**
+     * Returns the open incidents, then the ended ones from the newest. If a service or node is named, returns only its
+     * incidents.
+     */
     public List<Incident> incidents(Optional<String> about, int limit) {
         List<Incident> recent;
         synchronized (this) {
@@ -243,12 +262,12 @@ public final class HistoryStage implements Stage {
         return uptimes.of(Uptimes.NODE + name, clock.instant());
     }
 
-    /** How it stood at the last look. */
+    /** Returns the service's condition in the last sample. */
     public Condition condition(String service) {
         return services.getOrDefault(service, Condition.UNKNOWN);
     }
 
-    /** Of the last minute, at this node's proxies; empty: none of them tells. */
+    /** Returns the service's traffic at this node's proxies in the last minute; empty if no proxy reports it. */
     public synchronized Optional<Traffic> traffic(String service) {
         return traffic.values().stream()
                 .flatMap(proxy -> proxy.of(service).stream())

@@ -16,11 +16,11 @@ import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.overview.Condition;
 
 /**
- * A cause that lasted, as it was at its worst.
+ * A fault that lasted, described as it was at its worst.
  *
- * @param text what, and whom it hit
- * @param ended absent: it goes on
- * @param services those that it was about or took down
+ * @param text what happened, and which services it hit
+ * @param ended empty while the incident goes on
+ * @param services the services that it concerned or took down
  */
 public record Incident(
         String kind,
@@ -55,7 +55,7 @@ public record Incident(
         return kind + " " + subject;
     }
 
-    /** The same after it was seen again. */
+    /** Returns the incident after its cause was seen again. The description changes only if the cause got worse. */
     Incident goesOn(Cause cause) {
         boolean worse = cause.condition().compareTo(condition) < 0
                 || Math.min(cause.down().size(), MOST_SERVICES) > services.size();
@@ -75,7 +75,7 @@ public record Incident(
                 services);
     }
 
-    /** How long it took, or has taken until then. */
+    /** Returns how long the incident lasted, or has lasted until {@code now}. */
     public Duration lasted(Instant now) {
         return Duration.between(began, ended.orElse(now));
     }
@@ -95,7 +95,7 @@ public record Incident(
         return json;
     }
 
-    /** What {@link #json} wrote; empty: it is damaged. */
+    /** Reads an incident that {@link #json} wrote; empty if it is damaged. */
     static Optional<Incident> read(JsonNode json) {
         try {
             return Worded.of(Condition.values(), json.path("condition").asText())

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.files.AtomicFile;
 
-/** Lines of JSON in two files of a fixed size: when the newer one is full, the older one goes. A damaged line costs that line. */
+/**
+ * Stores lines of JSON in two files of a fixed size. When the newer file is full, it replaces the older one. A damaged
+ * line loses only that line.
+ */
 final class Journal {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -25,7 +28,9 @@ final class Journal {
     private final Path older;
     private final long largest;
 
-    /** Touches nothing yet; each file has so many bytes, and one batch of lines more. */
+    /**
+     * Creates the journal without touching the disk. Each file grows to {@code largest} bytes, plus one batch of lines.
+     */
     Journal(Path file, long largest) {
         this.file = file;
         this.older = file.resolveSibling(file.getFileName() + ".1");
@@ -42,12 +47,15 @@ final class Journal {
         if (!Files.exists(file)) {
             AtomicFile.replace(file, new byte[0]);
         }
-        // The line's end comes first: what a power cut left half written spoils nothing after it.
+        // The newline is written first, so that a line which a power cut left half written does not spoil the next one.
         Files.write(
                 file, ("\n" + String.join("\n", lines)).getBytes(StandardCharsets.UTF_8), StandardOpenOption.APPEND);
     }
 
-    /** The lines that have that text, the newest first; the older file is read when they get there. */
+    /**
+     * Returns the lines that contain the text, the newest first. The older file is read only when the stream reaches
+     * it.
+     */
     Stream<JsonNode> newestFirst(String text) {
         return Stream.of(file, older)
                 .flatMap(one -> lines(one, text).reversed().stream())

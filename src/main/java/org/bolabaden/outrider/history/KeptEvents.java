@@ -28,7 +28,10 @@ final class KeptEvents {
         this.json = json;
     }
 
-    /** Read when first needed, and before this process adds its own. */
+    /**
+     * Returns the events of earlier processes. They are read when first needed, and before this process appends its
+     * own.
+     */
     private synchronized List<String> earlier() {
         if (earlier == null) {
             earlier = journal.newestFirst("")
@@ -50,7 +53,7 @@ final class KeptEvents {
         }
     }
 
-    /** The last ones as lines, the oldest first. */
+    /** Returns the last events as JSON lines, the oldest first. */
     List<String> last(int limit) {
         List<RecordedEvent> own = tail(events.since(0), limit);
         return Stream.concat(
@@ -63,7 +66,7 @@ final class KeptEvents {
         return all.subList(Math.max(0, all.size() - most), all.size());
     }
 
-    /** Writes those that are new. For one thread. */
+    /** Appends the events that are not in the journal yet. Only one thread may call this. */
     void write() throws IOException {
         List<RecordedEvent> news = events.since(written);
         if (!news.isEmpty()) {

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/** The last 24 hours of one service or node. Hours are counted from 1970. Pure; not for several threads. */
+/** The uptime of one service or node in the last 24 hours. Hours are counted from 1970. Pure; not thread-safe. */
 final class LastHours {
     static final int DAY = 24;
 
@@ -14,12 +14,12 @@ final class LastHours {
     private long newest;
 
     /**
-     * It was so for some seconds of that hour.
+     * Adds some seconds of being up or down to that hour.
      *
-     * @param took how long its checks take, in microseconds; 0: none passes
+     * @param took how long the checks take, in microseconds; 0 if none passes
      */
     void add(long hour, int seconds, boolean isDown, int took) {
-        // A clock that was put back, too, finds its hours empty.
+        // The hours between the last one and this one are cleared, also when the clock was set back.
         for (long next = Math.min(newest, hour) + 1, end = Math.min(Math.max(newest, hour), next + DAY);
                 next <= end;
                 next++) {
@@ -58,7 +58,7 @@ final class LastHours {
         return LongStream.rangeClosed(hour - DAY + 1, hour);
     }
 
-    /** From midnight, by UTC, until that hour. */
+    /** Sums the uptime from midnight UTC until that hour. */
     Tally today(long hour) {
         return LongStream.rangeClosed(hour - Math.floorMod(hour, DAY), hour)
                 .mapToObj(this::at)
@@ -69,7 +69,7 @@ final class LastHours {
         return newest <= hour - DAY;
     }
 
-    /** With what the days before today add. */
+    /** Returns the uptime of the day, month and year, from these hours and the totals of the days before today. */
     Uptime uptime(long hour, UptimeFiles.Past past) {
         StringBuilder letters = new StringBuilder();
         dayUntil(hour).forEach(each -> letters.append(at(each).letter()));
@@ -87,7 +87,7 @@ final class LastHours {
                         .toList());
     }
 
-    /** Numbers with blanks between them. */
+    /** Returns the hours as numbers separated by spaces, the form in which they are stored. */
     String written() {
         return newest
                 + dayUntil(newest)
@@ -95,7 +95,7 @@ final class LastHours {
                         .collect(Collectors.joining());
     }
 
-    /** From the numbers of {@link #written}; empty: they are others. */
+    /** Restores the hours from the numbers of {@link #written}; empty if their count is wrong. */
     static Optional<LastHours> of(int[] numbers) {
         if (numbers.length != 1 + 3 * DAY) {
             return Optional.empty();

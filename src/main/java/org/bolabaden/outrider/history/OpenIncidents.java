@@ -9,22 +9,24 @@ import java.util.Map;
 import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.overview.Condition;
 
-/** The causes that last now, and since when. Pure; not for several threads. */
+/** Tracks the faults that last now, and since when. Pure; not thread-safe. */
 final class OpenIncidents {
-    // The backends of a node that dies fall one after the other, and each is a cause of its own for a moment.
+    // A shorter fault is no incident: the backends of a dying node fall one after the other, and each is a cause of its
+    // own for a moment.
     static final Duration SHORTEST = Duration.ofSeconds(5);
-    // After a start it takes up to six questions to know that a peer is still silent.
+    // After a start it takes up to six requests to learn that a peer is still silent, so earlier incidents stay open
+    // this long.
     static final Duration SETTLING = Duration.ofSeconds(20);
 
     private final Map<String, Entry> open = new LinkedHashMap<>();
     private final Instant started;
 
     /**
-     * One of them.
+     * One open incident.
      *
-     * @param noticed when it was seen first
-     * @param seen when it was seen last
-     * @param earlier whether only an earlier process has seen it
+     * @param noticed when it was first seen
+     * @param seen when it was last seen
+     * @param earlier true if only an earlier process has seen it
      */
     private record Entry(Incident incident, Instant noticed, Instant seen, boolean earlier) {
         boolean counts() {
@@ -33,16 +35,19 @@ final class OpenIncidents {
     }
 
     /**
-     * Goes on where an earlier process ended.
+     * Continues the incidents that an earlier process left open.
      *
-     * @param seen when that one last saw them
+     * @param seen when that process last saw them
      */
     OpenIncidents(List<Incident> earlier, Instant seen, Instant started) {
         this.started = started;
         earlier.forEach(incident -> open.put(incident.key(), new Entry(incident, Instant.MIN, seen, true)));
     }
 
-    /** These are the causes now; returns the incidents that are over. A note on something that is well is no incident. */
+    /**
+     * Records the present causes, and returns the incidents that have ended. A cause whose condition is well is only a
+     * note, and no incident.
+     */
     List<Incident> see(List<Cause> causes, Instant now) {
         Map<String, Entry> gone = new LinkedHashMap<>(open);
         for (Cause cause : causes) {
@@ -68,7 +73,7 @@ final class OpenIncidents {
                 .toList();
     }
 
-    /** Those that have lasted long enough to be one, the newest first. */
+    /** Returns the faults that have lasted long enough to count as incidents, the newest first. */
     List<Incident> lasting() {
         return open.values().stream()
                 .filter(Entry::counts)
@@ -77,7 +82,7 @@ final class OpenIncidents {
                 .toList();
     }
 
-    /** The cause with the time at which it began, though that was before this process. */
+    /** Returns the cause with the time at which it began, even if that was before this process started. */
     Cause dated(Cause cause) {
         Entry known = open.get(cause.key());
         return known == null ? cause : cause.began(known.incident.began());

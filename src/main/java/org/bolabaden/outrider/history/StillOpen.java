@@ -17,14 +17,14 @@ import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.files.JsonFile;
 
 /**
- * What was wrong when somebody last looked, for the next process.
+ * The open incidents and down backends of the last sample, saved for the next process.
  *
  * @param down since when each backend is down, by {@code service/host:port}
  */
 record StillOpen(Instant seen, List<Incident> incidents, Map<String, Instant> down) {
     static final StillOpen NOTHING = new StillOpen(Instant.EPOCH, List.of(), Map.of());
 
-    /** Nothing when there is no such file, or it is damaged, which is told. */
+    /** Reads the file. Returns {@link #NOTHING} if it is missing or damaged; damage is reported to the consumer. */
     static StillOpen read(Path file, Consumer<String> damaged) {
         if (!Files.exists(file)) {
             return NOTHING;

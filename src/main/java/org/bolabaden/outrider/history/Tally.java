@@ -2,7 +2,7 @@ package org.bolabaden.outrider.history;
 
 import java.util.Optional;
 
-/** For how many seconds something was looked at, and for how many of them it was down. */
+/** The seconds for which a service or node was observed, and how many of them it was down. */
 record Tally(long seen, long down) {
     static final Tally NONE = new Tally(0, 0);
 
@@ -10,7 +10,7 @@ record Tally(long seen, long down) {
         return new Tally(seen + other.seen, down + other.down);
     }
 
-    /** Rounded down to three places, so that 100 means that it never failed. */
+    /** Returns the uptime in per cent, rounded down to three places so that 100 means no failure at all. */
     Optional<Double> percent() {
         return seen == 0 ? Optional.empty() : Optional.of(Math.floorDiv(100_000 * (seen - down), seen) / 1_000.0);
     }

@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a service or a node has been. Time in which it was out as planned, or nobody looked, counts for nothing.
+ * The uptime of a service or a node. Planned downtime and unobserved time are not counted.
  *
- * @param day the share of the last 24 hours in which it was up, in per cent; absent: nothing is known
- * @param month of 30 days
- * @param year of 365 days
- * @param hours a letter for each of the last 24, the oldest first: {@code u} up, {@code p} partly down, {@code d} down, {@code -} unknown
- * @param responseMicros how long its checks took in each of them on average; -1: unknown
+ * @param day the share of the last 24 hours in which it was up, in per cent; empty if nothing is known
+ * @param month the share of the last 30 days
+ * @param year the share of the last 365 days
+ * @param hours a letter for each of the last 24 hours, the oldest first: {@code u} up, {@code p} partly down, {@code d}
+ *     down, {@code -} unknown
+ * @param responseMicros the average duration of its checks in each of these hours; -1 if unknown
  */
 public record Uptime(
         Optional<Double> day,

@@ -23,7 +23,10 @@ import java.util.zip.GZIPOutputStream;
 import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.files.DirectoryListing;
 
-/** Uptime on the disk: a file with the last hours, and one for each day. Each is gzip, a line a service or node: its key, and numbers. */
+/**
+ * Stores uptime on disk, in one file for the last hours and one for each day. Each file is gzipped, and has one line
+ * for each service or node: its key, then numbers.
+ */
 final class UptimeFiles {
     static final int MONTH = 30;
     static final int YEAR = 365;
@@ -33,7 +36,7 @@ final class UptimeFiles {
     private final Path directory;
     private final Consumer<String> damaged;
 
-    /** What the days before today add to a month and a year. */
+    /** The uptime that the days before today add to the month and to the year. */
     record Past(Tally month, Tally year) {
         static final Past NONE = new Past(Tally.NONE, Tally.NONE);
 
@@ -42,7 +45,7 @@ final class UptimeFiles {
         }
     }
 
-    /** In that directory; {@code damaged} is told of a file that cannot be read to its end. */
+    /** Uses that directory. {@code damaged} is called for a file that cannot be read to its end. */
     UptimeFiles(Path directory, Consumer<String> damaged) {
         this.directory = directory;
         this.damaged = damaged;
@@ -54,7 +57,7 @@ final class UptimeFiles {
         return all;
     }
 
-    /** Sums up the days before that one, which is counted from 1970. */
+    /** Sums the uptime of the days before {@code today}, which is counted in days since 1970. */
     Map<String, Past> before(long today) {
         Map<String, Past> all = new HashMap<>();
         for (int ago = 1; ago < YEAR; ago++) {
@@ -69,7 +72,7 @@ final class UptimeFiles {
         return all;
     }
 
-    /** Writes the hours, and the day of that hour. */
+    /** Writes the file of the last hours, and the file of the day that contains that hour. */
     void write(Map<String, LastHours> all, long hour) throws IOException {
         write(directory.resolve(HOURS), all, LastHours::written);
         Path day = ofDay(Math.floorDiv(hour, LastHours.DAY));
@@ -83,7 +86,8 @@ final class UptimeFiles {
         }
     }
 
-    // By their number, not their age: a clock that is wrong for a moment takes nothing away.
+    // Day files are dropped by their count and not by their age, so that a clock that is wrong for a moment deletes
+    // nothing.
     private void dropOldDays() throws IOException {
         long bytes = 0;
         int days = 0;

@@ -9,26 +9,29 @@ import java.util.function.ToIntFunction;
 import org.bolabaden.outrider.overview.Condition;
 import org.bolabaden.outrider.overview.Overview;
 
-/** Counts how long services and nodes are up. One thread counts, and writes without a lock; any may ask. */
+/** Counts how long services and nodes are up. One thread counts, and writes without a lock; any thread may read. */
 final class Uptimes {
     static final String SERVICE = "service:";
     static final String NODE = "node:";
 
     private static final long HOUR = 3_600;
-    // Then the process stood still, or the clock was set: nobody looked.
+    // A longer gap between samples is not counted: the process stood still, or the clock was set.
     private static final long LONGEST_GAP = 60;
 
     private final UptimeFiles files;
     private final Map<String, LastHours> hours = new HashMap<>();
     private volatile Map<String, UptimeFiles.Past> past = Map.of();
-    /** Seconds since 1970; 0: nothing was read or counted yet. */
+    /** The time of the last count, in seconds since 1970; 0 if nothing was read or counted yet. */
     private long counted;
 
     Uptimes(UptimeFiles files) {
         this.files = files;
     }
 
-    /** Whether a day ends with what is counted, so that it has to be written before anything more is. */
+    /**
+     * Returns true if the day has changed since the last count, so that the old day must be written before more is
+     * counted.
+     */
     boolean isAnotherDay(Instant now) {
         return day(now.getEpochSecond()) != day(counted);
     }
@@ -38,9 +41,9 @@ final class Uptimes {
     }
 
     /**
-     * It has been so since the last time.
+     * Counts the time since the last call with the conditions in this overview.
      *
-     * @param micros how long the checks of a service take; 0: none passes
+     * @param micros how long the checks of a service take; 0 if none passes
      */
     void count(Overview overview, ToIntFunction<String> micros, Instant now) {
         long second = now.getEpochSecond();

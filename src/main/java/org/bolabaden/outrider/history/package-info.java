@@ -1,6 +1,6 @@
 /**
- * In: the overview, every few seconds. Out: incidents, uptime and earlier events, kept on disk within a fixed size. A disk that
- * refuses or a damaged file loses history, never traffic.
+ * Keeps the node's history. In comes the overview, every few seconds; out go incidents, uptime and earlier events, kept
+ * on disk within a fixed size. A failing disk or a damaged file loses history, never traffic.
  */
 @NullMarked
 package org.bolabaden.outrider.history;

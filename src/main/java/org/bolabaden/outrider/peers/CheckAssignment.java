@@ -17,23 +17,24 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Which nodes check which backend at its interval: the observers, the same in the eyes of all that know the same nodes to be
- * alive. Immutable and pure.
+ * Assigns the observers of each backend: the nodes that check it at its interval. Nodes that agree on which nodes are
+ * alive compute the same assignment. Immutable and pure.
  *
- * <p>They are found by rendezvous hashing (Thaler and Ravishankar, "Using name-based mappings to increase hit rates", 1998):
- * each node has a weight for each backend, and the heaviest observe it. A node that goes or comes moves no duty but its own.
+ * <p>Observers are chosen by rendezvous hashing (Thaler and Ravishankar, "Using name-based mappings to increase hit
+ * rates", 1998): each node has a weight for each backend, and the heaviest nodes observe it. A node that leaves or
+ * joins moves only its own assignments.
  *
- * <p>Those who do not observe check as seldom as makes all of them together about as busy with a backend as its observers
- * are, but at least every five minutes, and not more often than every five intervals. What runs on this node is checked
- * closely beside, for that crosses no network.
+ * <p>The other nodes check so seldom that together they load a backend about as much as its observers do, but at least
+ * every five minutes and at most every five intervals. A node also checks its local backends at their interval, since
+ * that crosses no network.
  *
  * @param self this node
- * @param observers of each backend; none: everybody
- * @param seldom from one check to the next of the backends that this node does not watch closely
+ * @param observers the observers of each backend; without an entry, all nodes observe it
+ * @param seldom the longer interval of each backend that this node does not check at its normal interval
  */
 public record CheckAssignment(
         NodeName self, Map<BackendId, List<NodeName>> observers, Map<BackendId, Duration> seldom) {
-    /** Everybody checks everything. */
+    /** The assignment in which every node checks every backend. */
     public static final CheckAssignment ALL = new CheckAssignment(new NodeName("everybody"), Map.of(), Map.of());
 
     static final Duration SELDOM_AT_MOST = Duration.ofMinutes(5);
@@ -43,10 +44,10 @@ public record CheckAssignment(
     private static final long FNV_PRIME = 0x100000001b3L;
 
     /**
-     * Shares them out.
+     * Assigns observers to the backends.
      *
      * @param others the other nodes that are alive
-     * @param count how many observe each backend, 1 or more; with no more nodes than that, all do
+     * @param count how many nodes observe each backend, 1 or more; if there are no more nodes than that, all do
      */
     public static CheckAssignment of(NodeName self, Set<NodeName> others, Collection<Backend> backends, int count) {
         Set<NodeName> all = new TreeSet<>(others);
@@ -96,7 +97,7 @@ public record CheckAssignment(
         return Arrays.stream(best).mapToObj(nodes::get).toList();
     }
 
-    // FNV-1a, 64 bits: it must come out alike on every node, whatever the version.
+    // The hash is FNV-1a with 64 bits, and must give the same result on every node and in every release.
     private static long hash(String text) {
         long hash = FNV_BASIS;
         for (byte octet : text.getBytes(StandardCharsets.UTF_8)) {
@@ -112,7 +113,7 @@ public record CheckAssignment(
         return z ^ (z >>> 31);
     }
 
-    /** Who observes the backend; empty: everybody. */
+    /** Returns the nodes that observe the backend; empty if all nodes do. */
     public List<NodeName> observers(BackendId backend) {
         return observers.getOrDefault(backend, List.of());
     }
@@ -128,12 +129,12 @@ public record CheckAssignment(
         return observes(self, backend);
     }
 
-    /** From one check to the next where this node does not watch closely; empty: it does. */
+    /** Returns the longer interval at which this node checks the backend; empty if it checks at the normal interval. */
     public Optional<Duration> seldom(BackendId backend) {
         return Optional.ofNullable(seldom.get(backend));
     }
 
-    /** The backends that this node watches closely and did not before. */
+    /** Returns the backends that this node now checks at their normal interval, and checked seldom before. */
     public Set<BackendId> newSince(CheckAssignment before) {
         Set<BackendId> more = new HashSet<>(before.seldom.keySet());
         more.removeAll(seldom.keySet());

@@ -18,46 +18,48 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 
 /**
- * Has this node check seldom what others observe, while the store of the fleet can be trusted, and at once when one of them
- * says what it does not know. Every verdict remains this node's own. Safe for use by several threads.
+ * Makes this node check a backend seldom if other nodes observe it, as long as the peers' store works. It checks at
+ * once when an observer reports a status that differs from this node's. Every verdict remains this node's own.
+ * Thread-safe.
  */
 public final class CheckSharingStage implements CheckPacing {
-    // A thousand nodes that hear of one backend do not knock on it at the same instant.
-    private static final Duration APART = Duration.ofMillis(2);
+    // Checks are spread by this much per node, so that a thousand nodes that hear of one backend do not check it at the
+    // same instant.
+    private static final Duration SPREAD_PER_NODE = Duration.ofMillis(2);
 
-    // The loop turns at least once a second; ten without a turn is a hang, not a busy machine.
+    // The probe loop turns at least once a second. Ten seconds without a turn mean a hang, not a busy machine.
     private static final Duration HUNG = Duration.ofSeconds(10);
 
     private final Vertx vertx;
-    private final HealthTracker board;
+    private final HealthTracker health;
     private final ProbeEngine engine;
     private final Supplier<Configuration> running;
-    private volatile CheckAssignment duties = CheckAssignment.ALL;
+    private volatile CheckAssignment assignment = CheckAssignment.ALL;
     private volatile Peers fleet = Peers.NONE;
 
-    /** One that has this node check everything. */
-    public CheckSharingStage(Vertx vertx, HealthTracker board, ProbeEngine engine, Supplier<Configuration> running) {
+    /** Creates a stage in which this node checks every backend until the first assignment. */
+    public CheckSharingStage(Vertx vertx, HealthTracker health, ProbeEngine engine, Supplier<Configuration> running) {
         this.vertx = vertx;
-        this.board = board;
+        this.health = health;
         this.engine = engine;
         this.running = running;
     }
 
-    /** The duties as they are now. */
+    /** Returns the present assignment of observers to backends. */
     CheckAssignment duties() {
-        return duties;
+        return assignment;
     }
 
     /**
-     * Shares the duties out anew.
+     * Assigns the observers anew.
      *
-     * @param trusted whether the store was read and written just now
+     * @param trusted true if the store was read and written just now
      */
     synchronized void share(Peers present, boolean trusted) {
         fleet = present;
         Configuration now = running.get();
         NodeSettings settings = now.settings();
-        CheckAssignment before = duties;
+        CheckAssignment before = assignment;
         CheckAssignment next = trusted && settings.peers().store().isPresent()
                 ? CheckAssignment.of(
                         settings.node(),
@@ -65,53 +67,56 @@ public final class CheckSharingStage implements CheckPacing {
                         now.registry().backends(),
                         settings.peers().observers())
                 : CheckAssignment.ALL;
-        duties = next;
+        assignment = next;
         Set<BackendId> more = next.newSince(before);
         if (!more.isEmpty()) {
             engine.within(more, settings.healthChecks().schedule().interval());
         }
     }
 
-    /** Looks for itself at what others have just said. */
+    /** Checks the backends for which an observer has just reported another status than this node has. */
     void heard(Peers before, Peers after) {
         fleet = after;
         if (!after.isShared()) {
             return;
         }
-        ObserverReports news = ObserverReports.between(before, after, duties, this::status);
+        ObserverReports news = ObserverReports.between(before, after, assignment, this::status);
         NodeSettings.HealthChecks checks = running.get().settings().healthChecks();
         news.down()
-                .forEach(backend ->
-                        apart(after, () -> engine.suspect(backend, checks.consecutiveFailures(), checks.succession())));
-        news.up().forEach(backend -> apart(after, () -> engine.probeSoon(backend)));
+                .forEach(backend -> afterRandomDelay(
+                        after, () -> engine.suspect(backend, checks.consecutiveFailures(), checks.succession())));
+        news.up().forEach(backend -> afterRandomDelay(after, () -> engine.probeSoon(backend)));
     }
 
-    private void apart(Peers heardBy, Runnable check) {
-        long most = APART.multipliedBy(heardBy.members().size()).toMillis();
+    private void afterRandomDelay(Peers heardBy, Runnable check) {
+        long most = SPREAD_PER_NODE.multipliedBy(heardBy.members().size()).toMillis();
         vertx.setTimer(1 + ThreadLocalRandom.current().nextLong(most + 1), now -> check.run());
     }
 
     private Optional<Verdict.Status> status(BackendId backend) {
-        return board.of(backend).map(BackendHealth::verdict).map(Verdict::status);
+        return health.of(backend).map(BackendHealth::verdict).map(Verdict::status);
     }
 
-    /** Whether this node checks at all just now; one that does not has nothing to say. */
+    /** Returns true if this node's probe loop is running. A node whose loop hangs must publish no report. */
     public boolean isChecking() {
         return engine.statistics().sinceLastTurn().compareTo(HUNG) < 0;
     }
 
-    /** What this node says of itself through the store. */
+    /** Returns the form of this node's report that is published in the store. */
     NodeReport telling(NodeReport own) {
-        return own.forMany(duties);
+        return own.forMany(assignment);
     }
 
     @Override
     public Optional<Duration> pace(BackendId backend, Verdict.Status settled) {
-        CheckAssignment now = duties;
+        CheckAssignment now = assignment;
         return now.seldom(backend).filter(seldom -> agree(now, backend, settled));
     }
 
-    /** Whether all who observe it say what this node holds; with anybody who does not, it looks for itself. */
+    /**
+     * Returns true if all observers of the backend report this node's status of it. Otherwise this node checks at the
+     * normal interval.
+     */
     private boolean agree(CheckAssignment now, BackendId backend, Verdict.Status settled) {
         Peers present = fleet;
         Registry registry = running.get().registry();
@@ -127,10 +132,10 @@ public final class CheckSharingStage implements CheckPacing {
         return true;
     }
 
-    /** How many backends this node watches closely. */
+    /** Returns how many backends this node checks at their normal interval. */
     long observed() {
-        return board.snapshot().keySet().stream()
-                .filter(backend -> duties.seldom(backend).isEmpty())
+        return health.snapshot().keySet().stream()
+                .filter(backend -> assignment.seldom(backend).isEmpty())
                 .count();
     }
 }

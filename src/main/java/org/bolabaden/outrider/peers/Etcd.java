@@ -49,22 +49,22 @@ final class Etcd {
             "page not found", "start etcd with enable-grpc-gateway: true",
             "database space exceeded", "compact and defragment etcd, then: etcdctl alarm disarm");
     private static final int OK = 200;
-    // etcd's code for a token that it does not know any more (gRPC UNAUTHENTICATED).
+    // etcd answers with this status to a token that it no longer knows (gRPC UNAUTHENTICATED).
     private static final int UNAUTHENTICATED = 401;
 
     private final Vertx vertx;
     private final HostResolver names;
-    private final PeerStore.Etcd how;
+    private final PeerStore.Etcd settings;
     private @Nullable HttpClient client;
     private Optional<String> token = Optional.empty();
 
-    Etcd(Vertx vertx, PeerStore.Etcd how) {
+    Etcd(Vertx vertx, PeerStore.Etcd settings) {
         this.vertx = vertx;
         this.names = HostResolver.forClients(vertx);
-        this.how = how;
+        this.settings = settings;
     }
 
-    /** Ends all connections; the next question opens new ones. */
+    /** Closes all connections to etcd. The next request opens new ones. */
     void hangUp() {
         if (client != null) {
             client.close();
@@ -73,12 +73,12 @@ final class Etcd {
         token = Optional.empty();
     }
 
-    /** Logs in, where that is wanted and not done. */
+    /** Logs in to etcd, if a login is configured and there is no token yet. */
     Future<Void> begin(URI at) {
-        if (how.login().isEmpty() || token.isPresent()) {
+        if (settings.login().isEmpty() || token.isPresent()) {
             return Future.succeededFuture();
         }
-        Login login = how.login().get();
+        Login login = settings.login().get();
         return vertx.executeBlocking(() -> SecretFile.line(login.passwordFile(), LONGEST_PASSWORD), false)
                 .compose(password -> call(
                         at,
@@ -92,13 +92,13 @@ final class Etcd {
                 });
     }
 
-    /** A new lease; its number. */
+    /** Creates a lease and returns its ID. */
     Future<String> grant(URI at, long seconds) {
         return call(at, "/v3/lease/grant", JSON.createObjectNode().put("TTL", Long.toString(seconds)))
                 .map(answer -> answer.path("ID").asText());
     }
 
-    /** Whether the lease is alive; if so, it begins anew. */
+    /** Renews the lease, and returns false if it has already expired. */
     Future<Boolean> keepAlive(URI at, String lease) {
         return call(at, "/v3/lease/keepalive", JSON.createObjectNode().put("ID", lease))
                 .map(answer -> answer.path("result").path("TTL").asLong() > 0);
@@ -119,7 +119,7 @@ final class Etcd {
         return call(at, "/v3/kv/range", JSON.createObjectNode().put("key", base64(key)));
     }
 
-    /** All whose names begin so. */
+    /** Reads all keys that begin with the prefix. */
     Future<JsonNode> range(URI at, String prefix) {
         return call(at, "/v3/kv/range", range(prefix));
     }
@@ -130,12 +130,12 @@ final class Etcd {
     }
 
     /**
-     * Watches all whose names begin so.
+     * Watches all keys that begin with the prefix.
      *
      * @param from the revision of the first event
-     * @param event one event each
-     * @param end told once, when no more come
-     * @return done when etcd has begun to watch
+     * @param event is called for each event
+     * @param end is called once, when the watch ends
+     * @return a future that completes when etcd has begun to watch
      */
     Future<Void> watch(URI at, String prefix, long from, Handler<JsonNode> event, Handler<Void> end) {
         ObjectNode body = JSON.createObjectNode();
@@ -146,8 +146,8 @@ final class Etcd {
                     .ifPresentOrElse(
                             said -> {
                                 said.path("result").path("events").forEach(event::handle);
-                                // A revision that was compacted, or an error: what is missing is in nobody's stream any
-                                // more.
+                                // After an error or a compacted revision the stream has lost events, so the watch is
+                                // ended.
                                 if (said.has("error")
                                         || said.path("result").path("canceled").asBoolean()) {
                                     response.request().reset();
@@ -204,7 +204,7 @@ final class Etcd {
     }
 
     private static String reason(Buffer body) {
-        // What stands before the gateway answers in plain text.
+        // A proxy in front of etcd's gateway answers in plain text instead of JSON.
         String said = read(body)
                 .filter(JsonNode::isObject)
                 .map(json -> json.findPath("message").asText(json.path("error").asText()))
@@ -227,11 +227,12 @@ final class Etcd {
             int millis = (int) PeerStoreClient.DEADLINE.toMillis();
             HttpClientOptions options = new HttpClientOptions()
                     .setKeepAlive(true)
-                    // One for the watch, the others for questions.
+                    // One connection is for the watch, and the others are for requests.
                     .setMaxPoolSize(4)
                     .setConnectTimeout(millis);
-            how.caFile().ifPresent(file -> options.setTrustOptions(new PemTrustOptions().addCertPath(file.toString())));
-            how.credentials()
+            settings.caFile()
+                    .ifPresent(file -> options.setTrustOptions(new PemTrustOptions().addCertPath(file.toString())));
+            settings.credentials()
                     .ifPresent(own -> options.setKeyCertOptions(new PemKeyCertOptions()
                             .addCertPath(own.certificate().toString())
                             .addKeyPath(own.key().toString())));
@@ -245,7 +246,7 @@ final class Etcd {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** What a key or value says; empty when it is none. */
+    /** Decodes a key or value from base64; empty text if it is not base64. */
     static String text(JsonNode base64) {
         try {
             return new String(Base64.getDecoder().decode(base64.asText()), StandardCharsets.UTF_8);

@@ -16,11 +16,12 @@ import org.bolabaden.outrider.registry.PeerStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Through an etcd. Each node has one key, {@code nodes/NAME}, with what it says, on a lease of three intervals; a watch on all
- * of them brings what is new and what has expired. When the watch ends, for whatever reason, all are read and it begins anew.
+ * Exchanges the nodes' reports through etcd. Each node has one key, {@code nodes/NAME}, with its report, on a lease of
+ * three intervals. A watch on all these keys delivers changes and expiries. When the watch ends for any reason, all
+ * keys are read and a new watch begins.
  */
 public final class EtcdPeerStore extends PeerStoreClient {
-    private final PeerStore.Etcd how;
+    private final PeerStore.Etcd settings;
     private final NodeName self;
     private final Etcd etcd;
     private final Set<NodeName> present = new HashSet<>();
@@ -31,12 +32,12 @@ public final class EtcdPeerStore extends PeerStoreClient {
     private int watches;
     private int member;
 
-    /** Connects with the first look. */
-    public EtcdPeerStore(Vertx vertx, PeerStore.Etcd how, Duration interval, NodeName self, Listener listener) {
+    /** Creates the client, which connects to etcd in its first round. */
+    public EtcdPeerStore(Vertx vertx, PeerStore.Etcd settings, Duration interval, NodeName self, Listener listener) {
         super(vertx, interval, listener);
-        this.how = how;
+        this.settings = settings;
         this.self = self;
-        this.etcd = new Etcd(vertx, how);
+        this.etcd = new Etcd(vertx, settings);
         post(this::now);
     }
 
@@ -55,35 +56,36 @@ public final class EtcdPeerStore extends PeerStoreClient {
         watches++;
         lease = null;
         published = null;
-        // The next of its members, if there are more.
+        // The next round tries the next etcd member, if there are several.
         member++;
     }
 
     private URI endpoint() {
-        return how.endpoints().get(Math.floorMod(member, how.endpoints().size()));
+        return settings.endpoints()
+                .get(Math.floorMod(member, settings.endpoints().size()));
     }
 
     @Override
     Future<Void> round() {
         URI at = endpoint();
         return etcd.begin(at)
-                .compose(begun -> say(at))
+                .compose(begun -> publishOwn(at))
                 .compose(said -> watching ? present() : read(at))
                 .recover(failure -> Future.failedFuture("etcd at " + at + ": " + failure.getMessage()));
     }
 
-    private Future<Void> say(URI at) {
-        OwnStoredState word = word();
-        if (word == null) {
-            // A round that asks nothing would not notice that nobody answers.
-            return etcd.get(at, how.prefix() + "nodes/" + self).mapEmpty();
+    private Future<Void> publishOwn(URI at) {
+        OwnStoredState report = word();
+        if (report == null) {
+            // Even with nothing to publish, the round sends a request, or it would not notice that etcd is down.
+            return etcd.get(at, settings.prefix() + "nodes/" + self).mapEmpty();
         }
         return lease(at).compose(alive -> {
-            boolean news = !alive.equals(lease) || !word.tag().equals(published);
+            boolean news = !alive.equals(lease) || !report.tag().equals(published);
             lease = alive;
             return news
-                    ? etcd.put(at, how.prefix() + "nodes/" + self, word.text(), alive)
-                            .onSuccess(done -> published = word.tag())
+                    ? etcd.put(at, settings.prefix() + "nodes/" + self, report.text(), alive)
+                            .onSuccess(done -> published = report.tag())
                     : Future.succeededFuture();
         });
     }
@@ -98,23 +100,23 @@ public final class EtcdPeerStore extends PeerStoreClient {
                         Math.max(1, interval.multipliedBy(LIVES).plusMillis(999).toSeconds())));
     }
 
-    /** Nothing is asked: the watch would have told. */
+    /** Reports which peers are present without asking etcd, since the watch delivers every change. */
     private Future<Void> present() {
-        Map<NodeName, StoredPeerState> words = new HashMap<>();
+        Map<NodeName, StoredPeerState> states = new HashMap<>();
         peers.forEach(peer ->
-                words.put(peer, present.contains(peer) ? new StoredPeerState.Same() : new StoredPeerState.Absent()));
-        tell(words);
+                states.put(peer, present.contains(peer) ? new StoredPeerState.Same() : new StoredPeerState.Absent()));
+        tell(states);
         return Future.succeededFuture();
     }
 
     private Future<Void> read(URI at) {
-        String prefix = how.prefix() + "nodes/";
+        String prefix = settings.prefix() + "nodes/";
         return etcd.range(at, prefix).compose(all -> {
-            Map<NodeName, StoredPeerState> words = new HashMap<>();
+            Map<NodeName, StoredPeerState> states = new HashMap<>();
             present.clear();
-            peers.forEach(peer -> words.put(peer, new StoredPeerState.Absent()));
-            all.path("kvs").forEach(pair -> found(pair).forEach(words::put));
-            tell(words);
+            peers.forEach(peer -> states.put(peer, new StoredPeerState.Absent()));
+            all.path("kvs").forEach(pair -> found(pair).forEach(states::put));
+            tell(states);
             int number = ++watches;
             watching = true;
             return etcd.watch(
@@ -142,10 +144,10 @@ public final class EtcdPeerStore extends PeerStoreClient {
                 .orElse(Map.of());
     }
 
-    /** Whose key it is; empty: nobody's that is followed. */
+    /** Returns the peer that a key belongs to; empty if it is not the key of a followed peer. */
     private Optional<NodeName> peer(JsonNode pair) {
         String key = Etcd.text(pair.path("key"));
-        String prefix = how.prefix() + "nodes/";
+        String prefix = settings.prefix() + "nodes/";
         return key.startsWith(prefix) ? node(key.substring(prefix.length())).filter(peers::contains) : Optional.empty();
     }
 

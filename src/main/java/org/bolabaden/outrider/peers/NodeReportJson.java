@@ -36,9 +36,9 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Edition;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** A {@link NodeReport} as JSON: what {@code /api/v1/local} answers. */
+/** Writes and reads a {@link NodeReport} as JSON, the form in which {@code /api/v1/local} returns it. */
 public final class NodeReportJson {
-    // Of a fleet that has more, something is wrong.
+    // The longest list that a report may have. No healthy fleet comes near it.
     private static final int MOST = 20_000;
     private static final int LONGEST_TEXT = 500;
     private static final int LONGEST_PROBLEM = 300;
@@ -52,7 +52,7 @@ public final class NodeReportJson {
 
     private NodeReportJson() {}
 
-    /** Writes it; equal views give equal bytes. */
+    /** Writes a report as JSON. Equal reports give equal bytes. */
     public static byte[] write(NodeReport view) {
         ObjectNode root = JSON.createObjectNode();
         root.put("node", view.node().value()).put("version", view.software());
@@ -95,9 +95,9 @@ public final class NodeReportJson {
     }
 
     /**
-     * Reads it; fields that are not known do not matter: a peer may be of a later version.
+     * Reads a report from JSON. Unknown fields are ignored, since a peer may run a later release.
      *
-     * @throws IllegalArgumentException when it is none; the message is for people
+     * @throws IllegalArgumentException when the bytes are no report; the message is for the user
      */
     public static NodeReport read(byte[] bytes) {
         try {
@@ -166,7 +166,7 @@ public final class NodeReportJson {
                     drain.since(),
                     drain.until(),
                     drain.forced(),
-                    // Nobody speaks for another.
+                    // The author is always the reporting node: a node cannot report a drain in another's name.
                     by));
         }
         Set<DrainId> revoked = new HashSet<>();
@@ -207,7 +207,7 @@ public final class NodeReportJson {
         return list;
     }
 
-    /** What a problem document says (RFC 9457), on one line; empty: it is none. */
+    /** Returns the detail of a problem document (RFC 9457) on one line; empty if the bytes are no such document. */
     static Optional<String> problem(byte[] bytes) {
         try {
             String detail = JSON.readTree(bytes).path("detail").asText().replaceAll("\\p{Cntrl}+", " ");

@@ -9,8 +9,8 @@ import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.registry.BackendId;
 
 /**
- * What observers have just said that differs from what this node holds: a reason to look, never a verdict. Immutable and
- * pure.
+ * The backends for which an observer has just reported another status than this node has. That triggers a check here,
+ * and is never a verdict. Immutable and pure.
  *
  * @param down backends that an observer has taken down, and that are not down here
  * @param up backends that an observer has brought up, and that are down here
@@ -22,12 +22,12 @@ public record ObserverReports(Set<BackendId> down, Set<BackendId> up) {
     }
 
     /**
-     * The difference that one change of the fleet makes.
+     * Finds the new differences between two snapshots of the peers.
      *
-     * @param own what this node holds of a backend; empty: it does not have it
+     * @param own gives this node's status of a backend; empty if this node does not have the backend
      */
     public static ObserverReports between(
-            Peers before, Peers after, CheckAssignment duties, Function<BackendId, Optional<Verdict.Status>> own) {
+            Peers before, Peers after, CheckAssignment assignment, Function<BackendId, Optional<Verdict.Status>> own) {
         Set<BackendId> down = new HashSet<>();
         Set<BackendId> up = new HashSet<>();
         for (Peer member : after.members()) {
@@ -38,13 +38,13 @@ public record ObserverReports(Set<BackendId> down, Set<BackendId> up) {
             }
             is.forEach((backend, status) -> {
                 boolean news = status == Verdict.Status.DOWN && was.get(backend) != Verdict.Status.DOWN;
-                if (news && duties.observes(member.node(), backend) && isHeld(own, backend, false)) {
+                if (news && assignment.observes(member.node(), backend) && isHeld(own, backend, false)) {
                     down.add(backend);
                 }
             });
             was.keySet().stream()
                     .filter(backend -> !is.containsKey(backend))
-                    .filter(backend -> duties.observes(member.node(), backend) && isHeld(own, backend, true))
+                    .filter(backend -> assignment.observes(member.node(), backend) && isHeld(own, backend, true))
                     .forEach(up::add);
         }
         return new ObserverReports(down, up);

@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * What a sidecar says, as it is stored.
+ * A node's report in the form in which it is stored.
  *
- * @param text the JSON
- * @param tag differs when the text differs
+ * @param text the report as JSON
+ * @param tag a hash that changes with the text
  */
 record OwnStoredState(String text, String tag) {
     static OwnStoredState of(NodeReport view) {

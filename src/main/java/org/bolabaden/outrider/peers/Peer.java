@@ -7,19 +7,19 @@ import org.bolabaden.outrider.observe.Worded;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Another node's sidecar, as it is seen from here. Immutable; times are those of this machine.
+ * Another node's sidecar, as this node sees it. Immutable; times are by this machine's clock.
  *
- * @param node which
- * @param url where it is asked
+ * @param url where the peer is asked
  * @param contact whether it answers
- * @param since since when it does, or does not; at first: since when it is asked
- * @param failures how many questions in a row had no good answer
- * @param heard when the last good answer came; empty: none came since this process began
- * @param fault why the last question had no good answer; empty: it had one, or none was asked
- * @param view what it said last, even if that was to an earlier process; empty: nothing yet
- * @param sentToken whether it is sent the token of {@code peers.token_file} itself, as earlier releases want it
- * @param relay the peer that passes its reports on while it does not answer this node's own questions
- * @param mistaken whether the last question had a wrong answer, such as another node's. That is no missing link, and no peer covers it up
+ * @param since when {@code contact} last changed; at first, when this node began to ask
+ * @param failures how many requests in a row had no good answer
+ * @param heard when the last good answer came; empty if none came since this process began
+ * @param fault why the last request had no good answer; empty if it had one, or none was sent
+ * @param view its last report, even one that an earlier process received; empty if there is none yet
+ * @param sentToken true if it is sent the token of {@code peers.token_file} itself, as earlier releases require
+ * @param relay the peer that passes its reports on while it does not answer this node's own requests
+ * @param mistaken true if the last request had a wrong answer, such as another node's. That is no broken link, so no
+ *     relay hides it
  */
 public record Peer(
         NodeName node,
@@ -33,16 +33,18 @@ public record Peer(
         boolean sentToken,
         Optional<NodeName> relay,
         boolean mistaken) {
-    // As a backend: one lost packet, or a restart, is no news.
+    // A peer counts as down after three failures in a row, like a backend, so that one lost packet or a restart is not
+    // reported.
     static final int FALL = 3;
-    // A store that was emptied has everybody back within an interval.
+    // A peer counts as down when its key is missing twice. After a store was emptied, all keys are back within one
+    // interval.
     static final int FALL_OF_KEYS = 2;
-    // A whole fleet that starts takes some seconds.
+    // A peer that has not answered yet is allowed more failures, because a whole fleet takes some seconds to start.
     static final int FALL_AT_FIRST = 6;
 
     /** Whether a peer answers. */
     public enum Contact implements Worded {
-        /** It has not been asked often enough to tell. */
+        /** The peer has not been asked often enough to tell whether it is up. */
         UNKNOWN,
         UP,
         DOWN
@@ -63,7 +65,7 @@ public record Peer(
                 false);
     }
 
-    /** Whether it answers. */
+    /** Returns true if the peer answers, directly or through a relay. */
     public boolean up() {
         return contact == Contact.UP;
     }
@@ -92,7 +94,10 @@ public record Peer(
         return heard.become(Contact.UP, now, 0, Optional.empty());
     }
 
-    /** Another peer has passed its report on. That counts only while this node's own questions fail. */
+    /**
+     * Returns this peer after another one has passed its report on. That counts only while this node's own requests
+     * fail.
+     */
     Peer relayed(NodeName by, Optional<NodeReport> news, Instant now) {
         Peer heard = new Peer(
                 node,
@@ -109,19 +114,19 @@ public record Peer(
         return failures == 0 || mistaken ? this : heard.become(Contact.UP, now, failures, fault);
     }
 
-    /** The peer that passed its reports on does so no longer. */
+    /** Returns this peer after its relay has stopped passing its reports on. */
     Peer unrelayed(Instant now) {
         Peer alone = new Peer(
                 node, url, contact, since, failures, heard, fault, view, sentToken, Optional.empty(), mistaken);
         return relay.isEmpty() ? this : alone.become(failures >= FALL ? Contact.DOWN : contact, now, failures, fault);
     }
 
-    /** The peer by way of which it is heard, once it would otherwise count as down. */
+    /** Returns the peer that relays this peer's reports, once this peer would otherwise count as down. */
     public Optional<NodeName> heardOnlyBy() {
         return relay.filter(any -> failures >= FALL);
     }
 
-    /** Whether its last answer to this node's own question was good. */
+    /** Returns true if the peer's last answer to this node's own request was good. */
     public boolean answersDirectly() {
         return up() && failures == 0;
     }
@@ -139,7 +144,7 @@ public record Peer(
         return failed(why, now, contact == Contact.UNKNOWN ? FALL_AT_FIRST : FALL);
     }
 
-    /** The same after a question had no answer, or a wrong one. */
+    /** Returns this peer after a request to it had no answer, or a wrong one. */
     Peer failed(String why, boolean wrongAnswer, Instant now) {
         Peer judged = new Peer(
                 node,
@@ -156,12 +161,12 @@ public record Peer(
         return judged.failed(why, now);
     }
 
-    /** Its key is not in the store. */
+    /** Returns this peer after its key was found missing from the store. */
     Peer absent(Instant now) {
         return failed("it says nothing in the store: it does not run, or does not reach the store", now, FALL_OF_KEYS);
     }
 
-    /** Nobody can tell: the store is out of reach. */
+    /** Returns this peer with unknown contact, for the time in which the store is out of reach. */
     Peer unknown(String why, Instant now) {
         return become(Contact.UNKNOWN, now, 0, Optional.of(why));
     }

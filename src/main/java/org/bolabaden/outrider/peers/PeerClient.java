@@ -26,48 +26,53 @@ import org.bolabaden.outrider.tls.ReloadingTlsFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client that peers are asked with. Certificates are read again when their files change, and counted on from the next
- * question on: connections that were made with the old ones are left to end what they are at.
+ * The HTTP client for requests to peers. Certificates are read again when their files change, and apply from the next
+ * request on. Connections that were made with the old certificates may finish their requests.
  */
 final class PeerClient implements AutoCloseable {
     private static final int LARGEST = 4 * 1024 * 1024;
 
     private final Vertx vertx;
     private final HostResolver names;
-    private final Peers how;
+    private final Peers settings;
     private final Duration deadline;
-    private final Consumer<ReloadingTlsFiles.Look> looked;
+    private final Consumer<ReloadingTlsFiles.Look> onTlsFilesChecked;
     private @Nullable ReloadingTlsFiles files;
     private @Nullable HttpClient open;
     private boolean closed;
 
     /**
-     * Opens nothing yet.
+     * Creates the client without opening a connection.
      *
-     * @param deadline of a question
-     * @param looked is told when the files were exchanged, or cannot be used; on a worker thread
+     * @param deadline the time limit of a request
+     * @param onTlsFilesChecked is called on a worker thread when the certificate files were replaced or cannot be used
      */
-    PeerClient(Vertx vertx, HostResolver names, Peers how, Duration deadline, Consumer<ReloadingTlsFiles.Look> looked) {
+    PeerClient(
+            Vertx vertx,
+            HostResolver names,
+            Peers settings,
+            Duration deadline,
+            Consumer<ReloadingTlsFiles.Look> onTlsFilesChecked) {
         this.vertx = vertx;
         this.names = names;
-        this.how = how;
+        this.settings = settings;
         this.deadline = deadline;
-        this.looked = looked;
+        this.onTlsFilesChecked = onTlsFilesChecked;
     }
 
-    /** An answer, all of it, and the connection that it came by. */
+    /** A peer's complete answer, and the connection on which it came. */
     record Answer(HttpConnection connection, int status, MultiMap headers, Buffer body) {
-        /** What the next question may name, so that the same is not sent again. */
+        /** Returns the ETag, which the next request names so that an unchanged report is not sent again. */
         Optional<String> tag() {
             return Optional.ofNullable(headers.get("ETag"));
         }
     }
 
     /**
-     * Asks for it.
+     * Sends a GET request to a peer.
      *
-     * @param hungUp is told when the connection ends, which may be long after the answer
-     * @return fails when there is no whole answer, or the certificates cannot be used
+     * @param hungUp is called when the connection ends, which may be long after the answer
+     * @return a future that fails when there is no complete answer, or the certificates cannot be used
      */
     Future<Answer> get(String url, Map<String, String> headers, Runnable hungUp) {
         RequestOptions request = HttpCaller.request(HttpMethod.GET, URI.create(url));
@@ -80,9 +85,9 @@ final class PeerClient implements AutoCloseable {
                 });
     }
 
-    /** The addresses that the host of that URL stands for. */
+    /** Resolves the URL's host to its addresses. */
     Future<List<InetAddress>> addresses(URI url) {
-        // As it is taken from there for the request: URI knows no host with an underscore.
+        // The host is parsed as the request parses it, because java.net.URI accepts no host with an underscore.
         String host = new RequestOptions().setAbsoluteURI(url.toString()).getHost();
         return names.of(HostResolver.withoutBrackets(host));
     }
@@ -96,7 +101,7 @@ final class PeerClient implements AutoCloseable {
     }
 
     private Future<HttpClient> current() {
-        return how.caFile().isEmpty() && how.credentials().isEmpty()
+        return settings.caFile().isEmpty() && settings.credentials().isEmpty()
                 ? Future.succeededFuture(client())
                 : vertx.executeBlocking(this::withFiles, false);
     }
@@ -104,13 +109,13 @@ final class PeerClient implements AutoCloseable {
     private synchronized HttpClient withFiles() {
         ReloadingTlsFiles known = files;
         if (known == null) {
-            files = new ReloadingTlsFiles(how.credentials(), how.caFile());
+            files = new ReloadingTlsFiles(settings.credentials(), settings.caFile());
         } else {
             ReloadingTlsFiles.Look look = known.look();
             if (look instanceof ReloadingTlsFiles.Look.Renewed) {
-                leave();
+                retireClient();
             }
-            looked.accept(look);
+            onTlsFilesChecked.accept(look);
         }
         return client();
     }
@@ -124,7 +129,7 @@ final class PeerClient implements AutoCloseable {
         return client;
     }
 
-    private void leave() {
+    private void retireClient() {
         HttpClient old = open;
         open = null;
         if (old != null) {
@@ -137,7 +142,7 @@ final class PeerClient implements AutoCloseable {
                 .setKeepAlive(true)
                 .setMaxPoolSize(1)
                 .setConnectTimeout((int) deadline.toMillis())
-                .setKeepAliveTimeout((int) how.interval().multipliedBy(3).toSeconds() + 1);
+                .setKeepAliveTimeout((int) settings.interval().multipliedBy(3).toSeconds() + 1);
         ReloadingTlsFiles known = files;
         if (known != null) {
             known.credentials().ifPresent(keys -> options.setKeyCertOptions(KeyCertOptions.wrap(keys)));

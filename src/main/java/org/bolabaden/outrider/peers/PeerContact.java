@@ -3,7 +3,7 @@ package org.bolabaden.outrider.peers;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.discovery.NodeContact;
 
-/** Tells discovery which peers are heard. Pure. */
+/** Tells discovery which peers are alive, and when each of the others was last heard. Pure. */
 public final class PeerContact {
     private PeerContact() {}
 

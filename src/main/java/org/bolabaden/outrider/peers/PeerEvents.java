@@ -8,11 +8,11 @@ import org.bolabaden.outrider.drain.DrainTarget;
 import org.bolabaden.outrider.drain.Drains;
 import org.bolabaden.outrider.observe.Event;
 
-/** What is worth telling of a change in the fleet. Pure. */
+/** Makes the events for peers that went down or came up. Pure. */
 public final class PeerEvents {
     private PeerEvents() {}
 
-    /** The events of the change from one snapshot to the next; a node that is drained may go without waking anybody. */
+    /** Returns the events between two snapshots of the peers. The event for a drained node that goes down is muted. */
     public static List<Event> between(Peers before, Peers after, Drains drains, Instant now) {
         List<Event> events = new ArrayList<>();
         for (Peer member : after.members()) {
@@ -29,7 +29,8 @@ public final class PeerEvents {
                         .map(drain -> down.muted(drain.toString()))
                         .orElse(down));
             } else if (member.up() && (!after.isShared() || was == Peer.Contact.DOWN)) {
-                // Of a large fleet a start would tell hundreds of times what the count says.
+                // With a store, the first contact is not reported: a large fleet would log hundreds of these events at
+                // each start.
                 events.add(up(member, before, was, now));
             }
         }

@@ -16,17 +16,17 @@ import org.bolabaden.outrider.registry.NodeSettings.Peers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks each peer for its {@link NodeReport}, one question at a time, on a connection that is kept; an answer that has not
- * changed is not sent again (ETag). A peer that does not answer costs nobody else anything.
+ * Asks each peer for its {@link NodeReport}, one request at a time, on a kept connection. An unchanged report is not
+ * sent again (ETag). A peer that does not answer does not delay the requests to the others.
  */
 public final class PeerExchange implements AutoCloseable {
     /**
-     * A header of a question: for how many milliseconds its answer may wait until this node offers something else than the one
-     * that is named by {@code If-None-Match}. Earlier releases do not know it, and answer at once.
+     * The request header that says for how many milliseconds the peer may hold its answer, waiting for its offers to
+     * differ from the report named by {@code If-None-Match}. Earlier releases ignore it and answer at once.
      */
     public static final String WAIT = "X-Outrider-Wait";
 
-    /** A header of a question: the name of the node whose report is wanted, in place of the asked peer's own. */
+    /** The request header that names the node whose report is wanted, in place of the asked peer's own. */
     public static final String ABOUT = "X-Outrider-About";
 
     static final Duration DEADLINE = Duration.ofMillis(1_500);
@@ -36,16 +36,17 @@ public final class PeerExchange implements AutoCloseable {
     private final PeerStage listener;
     private final PeerToken token;
     private final Lines direct = new Lines();
-    // With a client of their own: a peer's one connection may be waiting for its news.
+    // Relayed requests have a client of their own, because the direct connection to a peer may be held by a waiting
+    // request.
     private final Lines relayed = new Lines();
     private Map<NodeName, URI> urls = Map.of();
     private @Nullable Peers settings;
     private volatile boolean waiting;
 
     /**
-     * Asks nobody yet.
+     * Creates an exchange that asks no peer yet.
      *
-     * @param listener is told on a worker thread; calls of one peer never overlap
+     * @param listener is called on a worker thread; calls about one peer never overlap
      */
     public PeerExchange(Vertx vertx, PeerToken token, PeerStage listener) {
         this.vertx = vertx;
@@ -55,9 +56,9 @@ public final class PeerExchange implements AutoCloseable {
     }
 
     /**
-     * Asks those from now on, and no others. Any thread.
+     * Polls exactly these peers from now on. Any thread may call this.
      *
-     * @param news whether they are to tell at once when they offer something else
+     * @param news true to ask the peers to answer at once when their offers change
      */
     public synchronized void follow(Peers how, Map<NodeName, URI> wanted, boolean news) {
         waiting = news;
@@ -74,7 +75,10 @@ public final class PeerExchange implements AutoCloseable {
                 () -> waiting);
     }
 
-    /** Asks for the report of each of those nodes at the peer that stands with it, and for no others. Any thread. */
+    /**
+     * Asks for the reports of exactly these nodes, each at the peer that the map gives as its relay. Any thread may
+     * call this.
+     */
     synchronized void askOthers(Map<NodeName, NodeName> relays) {
         Peers how = settings;
         if (how != null) {
@@ -95,7 +99,7 @@ public final class PeerExchange implements AutoCloseable {
         relayed.close();
     }
 
-    /** Lines that share one client. */
+    /** The pollings of peers that share one HTTP client. */
     private final class Lines {
         private final Map<PeerLine, PeerPolling> open = new HashMap<>();
         private @Nullable PeerClient client;

@@ -15,25 +15,23 @@ import org.bolabaden.outrider.files.JsonFile;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What the peers said last, on the disk: {@code peers.json} in the state directory. After a restart, a drain that was made
- * on a node that is out of reach still holds.
- *
- * @param path where
+ * The file {@code peers.json} in the state directory, which holds the peers' last reports. With it, a drain that was
+ * made on an unreachable node still holds after a restart.
  */
 public record PeerFile(Path path) {
     private static final String NAME = "peers.json";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The one of that state directory. */
+    /** Returns the peers' file in that state directory. */
     public static PeerFile in(Path stateDirectory) {
         return new PeerFile(stateDirectory.resolve(NAME));
     }
 
     /**
-     * Reads it.
+     * Reads the peers' last reports.
      *
-     * @return empty when there is none yet
-     * @throws IOException when it cannot be read, or is not one
+     * @return no reports if the file does not exist yet
+     * @throws IOException when the file cannot be read, or holds something else
      */
     public Map<NodeName, NodeReport> read() throws IOException {
         Map<NodeName, NodeReport> views = new HashMap<>();
@@ -51,9 +49,9 @@ public record PeerFile(Path path) {
     }
 
     /**
-     * Writes it, whole and on the disk when it returns.
+     * Writes the peers' reports atomically. They are on the disk when this method returns.
      *
-     * @throws IOException when it cannot; the file is as it was
+     * @throws IOException when the write fails; the file is then unchanged
      */
     public void write(Peers fleet) throws IOException {
         ObjectNode root = JSON.createObjectNode();

@@ -12,9 +12,10 @@ import java.util.function.ToLongFunction;
 import org.bolabaden.outrider.observe.SampledMeters;
 
 /**
- * What is known of the peers, for Prometheus: {@code outrider_peer_up{peer}}, {@code outrider_peer_registry_in_step{peer}}
- * and {@code outrider_peer_disagreements{peer}}; the last two of those that answer. Where they have a store, also {@code
- * outrider_peer_store_up} and {@code outrider_backends_observed}. The snapshots are read anew at each scrape.
+ * Exports the state of the peers to Prometheus: {@code outrider_peer_up{peer}}, and for peers that answer
+ * {@code outrider_peer_registry_in_step{peer}} and {@code outrider_peer_disagreements{peer}}. A fleet with a store also
+ * has {@code outrider_peer_store_up} and {@code outrider_backends_observed}. The snapshots are read anew at each
+ * scrape.
  *
  * @param registry the version that this node serves
  * @param storeReached whether the store was read and written just now, where there is one

@@ -26,8 +26,9 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The questions to one peer, one after the other, and what its answers mean. Each is sent with what its {@link Handshake}
- * says, and only answers that are the peer's own count; where no token is configured, all are.
+ * Sends requests to one peer, one after the other, and interprets its answers. The {@link Handshake} decides how each
+ * request is authenticated, and only answers that are proven to be the peer's count. If no token is configured, all
+ * answers count.
  */
 final class PeerPolling implements AutoCloseable {
     private static final String PATH = "/api/v1/local";
@@ -43,13 +44,14 @@ final class PeerPolling implements AutoCloseable {
     private final NodeName peer;
     private final URI url;
     private final String asked;
-    private final NodeSettings.Peers how;
+    private final NodeSettings.Peers settings;
     private final PeerToken token;
     private final BooleanSupplier waiting;
     private volatile Handshake handshake = Handshake.NEW;
-    // Who listens there now need not be who did when the last connection ended, nor who wanted the token before.
-    private volatile Optional<Long> anew = Optional.empty();
-    // Of the last answer, which need not be sent again.
+    // When the last connection ended, or the peer last answered without the plain token. Another program may listen
+    // there since, so earlier calls from that address do not count.
+    private volatile Optional<Long> callsCountSince = Optional.empty();
+    // The ETag of the last answer, which the peer need not send again.
     private volatile Optional<String> tag = Optional.empty();
     private volatile Optional<NodeOffers> offers = Optional.empty();
     private volatile Set<String> vouched = Set.of();
@@ -62,7 +64,7 @@ final class PeerPolling implements AutoCloseable {
      */
     private record Heard(PeerClient.Answer answer, boolean byToken) {}
 
-    /** An answer has come that does not prove the token. */
+    /** Thrown for an answer that does not prove knowledge of the token. */
     private static final class NotBelieved extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -72,16 +74,16 @@ final class PeerPolling implements AutoCloseable {
     }
 
     /**
-     * Begins to ask.
+     * Starts polling the peer.
      *
-     * @param waiting whether the peer is asked to wait for news
+     * @param waiting whether the peer is asked to hold its answer until it has news
      */
     PeerPolling(
             Vertx vertx,
             PeerClient client,
             PeerStage listener,
             PeerLine line,
-            NodeSettings.Peers how,
+            NodeSettings.Peers settings,
             PeerToken token,
             BooleanSupplier waiting) {
         this.vertx = vertx;
@@ -91,7 +93,7 @@ final class PeerPolling implements AutoCloseable {
         this.peer = line.asked();
         this.url = line.url();
         this.asked = url.toString().replaceFirst("/+$", "") + PATH;
-        this.how = how;
+        this.settings = settings;
         this.token = token;
         this.waiting = waiting;
         vertx.getOrCreateContext().runOnContext(begin -> ask());
@@ -115,12 +117,12 @@ final class PeerPolling implements AutoCloseable {
                 headers.put(PeerExchange.WAIT, Long.toString(patience.toMillis()));
             }
             long began = System.nanoTime();
-            how.tokenFile()
+            settings.tokenFile()
                     .map(file -> vertx.executeBlocking(() -> token.read(file), false)
                             .compose(known -> new Talk(known, headers).begin()))
                     .orElseGet(() -> send(headers).map(answer -> new Heard(answer, false)))
                     .timeout(PeerExchange.DEADLINE.plus(patience).toMillis(), TimeUnit.MILLISECONDS)
-                    .transform(heard -> vertx.executeBlocking(() -> told(heard.result(), heard.cause())))
+                    .transform(heard -> vertx.executeBlocking(() -> handleResult(heard.result(), heard.cause())))
                     .onComplete(told -> {
                         Outcome outcome = told.succeeded() ? told.result() : Outcome.FAILED;
                         Duration pause = pace.pause(outcome, Duration.ofNanos(System.nanoTime() - began));
@@ -129,9 +131,9 @@ final class PeerPolling implements AutoCloseable {
         }
     }
 
-    /** Not all at the same instant. */
+    /** Returns the polling interval with jitter, so that the peers are not all asked at the same instant. */
     private Duration interval() {
-        long millis = how.interval().toMillis();
+        long millis = settings.interval().toMillis();
         return Duration.ofMillis(millis - ThreadLocalRandom.current().nextLong(millis / 10 + 1));
     }
 
@@ -140,18 +142,18 @@ final class PeerPolling implements AutoCloseable {
     }
 
     private void beginAnew() {
-        anew = Optional.of(token.callers().now());
+        callsCountSince = Optional.of(token.callers().now());
     }
 
-    /** On a worker. */
-    private Outcome told(@Nullable Heard heard, @Nullable Throwable silence) {
+    /** Passes the peer's answer, or its failure, to the listener. Runs on a worker thread. */
+    private Outcome handleResult(@Nullable Heard heard, @Nullable Throwable failure) {
         if (closed) {
             return Outcome.FAILED;
         }
         if (heard == null) {
             return fail(
-                    silence == null ? "no answer" : String.valueOf(silence.getMessage()),
-                    silence instanceof NotBelieved);
+                    failure == null ? "no answer" : String.valueOf(failure.getMessage()),
+                    failure instanceof NotBelieved);
         }
         PeerClient.Answer answer = heard.answer();
         if (answer.status() == NOT_MODIFIED && tag.isPresent() && tag.equals(answer.tag())) {
@@ -159,7 +161,7 @@ final class PeerPolling implements AutoCloseable {
             return Outcome.SAME;
         }
         return answer.status() == OK
-                ? understand(answer, heard.byToken())
+                ? acceptReport(answer, heard.byToken())
                 : fail("HTTP " + answer.status() + remedy(answer));
     }
 
@@ -168,13 +170,13 @@ final class PeerPolling implements AutoCloseable {
             case NOT_AUTHORIZED -> ": it wants the token of its peers.token_file, which must be the same on all nodes";
             case FORBIDDEN ->
                 NodeReportJson.problem(answer.body().getBytes())
-                        .map(words -> ": " + words)
+                        .map(detail -> ": " + detail)
                         .orElse("");
             default -> "";
         };
     }
 
-    private Outcome understand(PeerClient.Answer answer, boolean byToken) {
+    private Outcome acceptReport(PeerClient.Answer answer, boolean byToken) {
         try {
             NodeReport view = NodeReportJson.read(answer.body().getBytes());
             if (!view.node().couldBe(line.about())) {
@@ -184,7 +186,7 @@ final class PeerPolling implements AutoCloseable {
             tag = answer.tag();
             Outcome outcome =
                     view.offers().equals(offers) && view.vouched().equals(vouched) ? Outcome.SAME : Outcome.NEWS;
-            // Equal offers stay the same object, which is compared at no cost.
+            // Unchanged offers keep their object, so that later comparisons succeed by identity.
             offers = view.offers().equals(offers) ? offers : view.offers();
             vouched = view.vouched();
             answered(
@@ -220,7 +222,7 @@ final class PeerPolling implements AutoCloseable {
         return Outcome.FAILED;
     }
 
-    /** One question and, when the first try showed how it has to be put, a second try. */
+    /** One request to the peer, and a second try if the first answer showed how the request must be authenticated. */
     private final class Talk {
         private final PeerToken.Known known;
         private final Map<String, String> headers;
@@ -258,7 +260,10 @@ final class PeerPolling implements AutoCloseable {
                             }));
         }
 
-        /** On a worker unless the answer is empty: a peer may send a lot to be looked through. */
+        /**
+         * Advances the handshake. Unless the answer is empty this runs on a worker thread, because a peer may send a
+         * large body to verify.
+         */
         private Step step(Ask ask, PeerClient.Answer answer, boolean again, boolean trusted) {
             Step step = handshake.after(ask, reply(answer), call, again, trusted);
             handshake = step.next();
@@ -272,17 +277,21 @@ final class PeerPolling implements AutoCloseable {
             return Future.succeededFuture(new Heard(answer, byToken));
         }
 
-        /** Who is not believed keeps no connection: the peer itself may listen there soon, and is to be sent the next question. */
+        /**
+         * Closes the connection to a server that is not believed. The real peer may listen there soon, and must get the
+         * next request.
+         */
         private Future<Heard> refused(PeerClient.Answer answer, String why) {
             return answer.connection().close().transform(closed -> Future.failedFuture(new NotBelieved(why)));
         }
 
-        /** Whether the token itself may be sent there now. */
+        /** Returns true if the plain token may be sent to the peer's address now. */
         private Future<Boolean> isTrusted() {
             if ("https".equalsIgnoreCase(url.getScheme())) {
                 return Future.succeededFuture(true);
             }
-            return client.addresses(url).map(addresses -> token.callers().know(addresses, known.key(), anew));
+            return client.addresses(url)
+                    .map(addresses -> token.callers().know(addresses, known.key(), callsCountSince));
         }
 
         private static Reply reply(PeerClient.Answer answer) {

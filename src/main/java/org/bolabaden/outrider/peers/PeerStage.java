@@ -28,8 +28,8 @@ import org.bolabaden.outrider.tls.CertificateEvents;
 import org.bolabaden.outrider.tls.ReloadingTlsFiles;
 
 /**
- * Keeps what the other sidecars say, on the disk too as far as drains are concerned, and asks for a new plan when those
- * change. Safe for use by several threads; never blocks, because the Sentinels are heard on the same event loop.
+ * Keeps the reports of the other sidecars. When their drains change, it saves the reports to disk and asks for a new
+ * plan. Thread-safe. It never blocks, because the Sentinels' messages arrive on the same event loop.
  */
 public final class PeerStage implements Stage {
     private static final long LOOK_MILLIS = 2_000;
@@ -45,16 +45,16 @@ public final class PeerStage implements Stage {
     private final Object changing = new Object();
     private volatile Supplier<Drains> drains = () -> Drains.NONE;
     private volatile Peers fleet = Peers.NONE;
-    private volatile ViewDifferences discord = ViewDifferences.NONE;
-    private volatile Runnable drained = () -> {};
-    private volatile Runnable offered = () -> {};
-    private volatile Runnable certified = () -> {};
+    private volatile ViewDifferences differences = ViewDifferences.NONE;
+    private volatile Runnable onDrainsChanged = () -> {};
+    private volatile Runnable onOffersChanged = () -> {};
+    private volatile Runnable onCertificatesChanged = () -> {};
     private volatile Supplier<ViewDifferences> comparison = () -> ViewDifferences.NONE;
     private final BackgroundWriter disk = new BackgroundWriter("peers-file");
-    private final StateFile kept;
+    private final StateFile stateFile;
     private Optional<Long> timer = Optional.empty();
 
-    /** A stage that knows what peers said before, and asks nobody yet. */
+    /** Creates the stage with the peers' saved reports. It asks no peer yet. */
     public PeerStage(Vertx vertx, Path stateDirectory, EventSink events, InstantSource clock) {
         this.vertx = vertx;
         this.events = events;
@@ -62,7 +62,8 @@ public final class PeerStage implements Stage {
         this.exchange = new PeerExchange(vertx, token, this);
         this.store = new PeerStoreSync(vertx, events, clock, this::change);
         this.file = PeerFile.in(stateDirectory);
-        this.kept = new StateFile(events, "after a restart, drains of peers that are out of reach would not be known");
+        this.stateFile =
+                new StateFile(events, "after a restart, drains of peers that are out of reach would not be known");
         this.remembered = read();
     }
 
@@ -78,13 +79,14 @@ public final class PeerStage implements Stage {
     }
 
     /**
-     * To be called before the start.
+     * Connects the stage to the others; call this before the start.
      *
-     * @param planner is told when what peers drain changed
-     * @param discovery is told when what their Traefiks have changed
-     * @param own what this node says of itself, now
-     * @param observers shares out who checks what, where the fleet has a store
-     * @param primaries where the offered primary of a service is; empty service: of the only one that has one
+     * @param planner is called when the peers' drains change
+     * @param discovery is called when the routes that the peers offer change
+     * @param own supplies this node's present report
+     * @param observers assigns the checks to nodes, if the fleet has a store
+     * @param primaries gives the address of a service's offered primary; for an empty name, that of the only service
+     *     with a primary
      */
     public void connect(
             Runnable planner,
@@ -93,11 +95,11 @@ public final class PeerStage implements Stage {
             Supplier<Configuration> running,
             CheckSharingStage observers,
             Function<Optional<ServiceName>, Optional<Endpoint>> primaries) {
-        drained = planner;
-        offered = discovery;
+        onDrainsChanged = planner;
+        onOffersChanged = discovery;
         store.start(own, observers, primaries);
-        comparison = () -> fleet.members().isEmpty() && discord.equals(ViewDifferences.NONE)
-                ? discord
+        comparison = () -> fleet.members().isEmpty() && differences.equals(ViewDifferences.NONE)
+                ? differences
                 : compare(own.get(), running.get(), observers.duties());
     }
 
@@ -120,59 +122,66 @@ public final class PeerStage implements Stage {
         store.follow(running, wanted.keySet());
     }
 
-    /** Something changed that the others should hear of soon. */
+    /** Publishes this node's report in the store soon, because it has changed. */
     public void publishSoon() {
         store.publishSoon();
     }
 
     private ViewDifferences compare(NodeReport own, Configuration running, CheckAssignment duties) {
-        ViewDifferences.Step step = discord.look(own, running.registry().backends(), fleet, duties, clock.instant());
-        discord = step.next();
+        ViewDifferences.Step step =
+                differences.look(own, running.registry().backends(), fleet, duties, clock.instant());
+        differences = step.next();
         step.events().forEach(events::emit);
-        return discord;
+        return differences;
     }
 
     /**
-     * A good answer.
+     * Records a good answer from a peer.
      *
-     * @param news what it says; empty: what it said before
-     * @param byToken whether it had to be sent the token itself
+     * @param news its report; empty if that is unchanged
+     * @param byToken true if the peer had to be sent the plain token
      */
     void answered(NodeName peer, Optional<NodeReport> news, boolean byToken) {
         change(now -> now.answered(peer, news, clock.instant()).sentToken(peer, byToken));
     }
 
-    /** An answer that does not count. */
+    /** Records that a peer's address gave a wrong answer. */
     void mistaken(NodeName peer, String why) {
         change(now -> now.mistaken(peer, why, clock.instant()));
     }
 
-    /** No answer. */
+    /** Records that a peer did not answer. */
     void failed(NodeName peer, String why) {
         change(now -> now.failed(peer, why, clock.instant()));
     }
 
-    /** A peer has passed on the report of one that does not answer this node; empty: it is the same as before. */
+    /**
+     * Records a report that another peer has relayed for one that does not answer this node. Empty news mean an
+     * unchanged report.
+     */
     void relayed(NodeName peer, NodeName by, Optional<NodeReport> news) {
         change(now -> now.relayed(peer, by, news, clock.instant()));
     }
 
-    /** The report of that peer could not be had from another one. */
+    /** Records that a peer's report could not be fetched through a relay. */
     void unrelayed(NodeName peer) {
         change(now -> now.unrelayed(peer, clock.instant()));
     }
 
-    /** The certificates that peers are asked with were exchanged, or cannot be used. */
+    /** Reports that the certificates for requests to peers were replaced, or cannot be used. */
     void looked(ReloadingTlsFiles.Look look) {
         CertificateEvents.of("peers", look).ifPresent(events::emit);
     }
 
-    /** That listener is told when a peer holds other certificates, or begins or stops to answer. Has to be quick. */
+    /**
+     * Sets the listener that is called when a peer's certificates change, or a peer begins or stops answering. It must
+     * be quick.
+     */
     public void watchCertificates(Runnable listener) {
-        certified = listener;
+        onCertificatesChanged = listener;
     }
 
-    /** What is drained, whoever said so. Has to be quick. */
+    /** Sets the supplier of all drains in force, from this node or another. It must be quick. */
     public void watchDrains(Supplier<Drains> inForce) {
         drains = inForce;
     }
@@ -187,24 +196,24 @@ public final class PeerStage implements Stage {
             store.changed(before, after);
             if (!before.made().equals(after.made()) || !before.revoked().equals(after.revoked())) {
                 keep();
-                drained.run();
+                onDrainsChanged.run();
             }
             if (!before.offers().equals(after.offers()) || !before.vouched().equals(after.vouched())) {
-                offered.run();
+                onOffersChanged.run();
             }
             if (!SealedFetch.of(before).equals(SealedFetch.of(after))) {
-                certified.run();
+                onCertificatesChanged.run();
             }
         }
     }
 
     private void keep() {
-        disk.submit(() -> kept.write(() -> file.write(fleet)));
+        disk.submit(() -> stateFile.write(() -> file.write(fleet)));
     }
 
-    /** Writes what the disk refused, if it did. */
+    /** Writes the peers' file again if the last write failed. */
     public void retryFailedWrite() {
-        if (kept.isBehind()) {
+        if (stateFile.isBehind()) {
             keep();
         }
     }
@@ -214,14 +223,15 @@ public final class PeerStage implements Stage {
         return fleet;
     }
 
-    /** The token that they and this node know each other by. */
+    /** Returns the token with which this node and its peers authenticate each other. */
     public PeerToken token() {
         return token;
     }
 
     /** Shows the meters of the peers, and of their store. */
     public void register(SampledMeters meters, Supplier<String> registry, CheckSharingStage observers) {
-        new PeerMetrics(this::fleet, registry, () -> discord, store::isTrusted, observers::observed).register(meters);
+        new PeerMetrics(this::fleet, registry, () -> differences, store::isTrusted, observers::observed)
+                .register(meters);
     }
 
     @Override

@@ -16,18 +16,18 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries what sidecars say of themselves through a store that all of them reach. A key of each node expires soon after its
- * sidecar has fallen silent.
+ * Exchanges the sidecars' reports through a store that all of them reach. A node's key expires soon after its sidecar
+ * stops publishing.
  *
- * <p>It repeats a round of questions, one after the other, each with a deadline; on an event loop of its own, to which
- * everything but the public methods is confined. A round that is asked for while one is under way follows it.
+ * <p>The client repeats rounds of requests, one round at a time and each with a deadline. It has an event loop of its
+ * own, to which everything but the public methods is confined. A round that is requested during another one follows it.
  */
 public abstract class PeerStoreClient implements AutoCloseable {
     static final Duration DEADLINE = Duration.ofMillis(1_500);
-    /** For how many intervals a word holds: in the store, and before that here. */
+    /** The number of intervals for which a published report stays valid, both in this client and in the store. */
     static final int LIVES = 3;
 
-    private static final int PATIENT = 5;
+    private static final int LOST_DEADLINE_FACTOR = 5;
     private static final int LONGEST_REASON = 300;
 
     final Duration interval;
@@ -39,38 +39,38 @@ public abstract class PeerStoreClient implements AutoCloseable {
     private boolean closed;
     private @Nullable Long timer;
     private @Nullable OwnStoredState own;
-    private long said;
+    private long publishedAt;
 
-    /** What is told of it, on a worker thread; calls never overlap. */
+    /** Receives the results of the store's rounds on a worker thread. Calls never overlap. */
     public interface Listener {
-        /** What the store has of those; of the others nothing is said. */
-        void heard(Map<NodeName, StoredPeerState> words);
+        /** Takes the stored state of some peers. Nothing is implied about peers that are not in the map. */
+        void heard(Map<NodeName, StoredPeerState> states);
 
         /**
-         * Whether the store could be read and written just now; told at least once an interval.
+         * Takes the outcome of a round, at least once an interval.
          *
-         * @param fault why not; empty: it could
+         * @param fault why the store could not be read and written; empty if it could
          */
         void reached(Optional<String> fault);
     }
 
-    /** One that begins with the first {@link #now}. */
+    /** Creates a client whose first round begins with the first call of {@link #now}. */
     PeerStoreClient(Vertx vertx, Duration interval, Listener listener) {
         this.loop = ((VertxInternal) vertx).createEventLoopContext();
         this.interval = interval;
         this.listener = listener;
     }
 
-    /** Listens to those from now on, and to no others. Any thread. */
+    /** Follows the reports of exactly these peers from now on. Any thread may call this. */
     public abstract void follow(Set<NodeName> peers);
 
-    /** Asks once; succeeds when the store was read and written. */
+    /** Runs one round of requests. The future succeeds when the store was read and written. */
     abstract Future<Void> round();
 
-    /** After a round that failed, and at the end: what is open is of no more use. */
+    /** Closes the connections to the store. It is called after a failed round and at the end. */
     abstract void hangUp();
 
-    /** Runs it on the loop, unless all is over; any thread. */
+    /** Runs the action on the client's event loop, unless the client is closed. Any thread may call this. */
     final void post(Runnable action) {
         loop.runOnContext(begin -> {
             if (!closed) {
@@ -80,27 +80,28 @@ public abstract class PeerStoreClient implements AutoCloseable {
     }
 
     /**
-     * Says this for the next intervals, so that it has to be said again; nobody hears of this node before the first time, or
-     * after it has fallen silent. With a round now when it is news. Any thread.
+     * Publishes this node's report for the next few intervals, after which it must be published again. Peers do not see
+     * this node before the first call, or after the calls stop. A changed report starts a round at once. Any thread may
+     * call this.
      */
     public final void publish(NodeReport view) {
         post(() -> {
             OwnStoredState next = OwnStoredState.of(view);
             boolean news = own == null || !own.tag().equals(next.tag());
             own = next;
-            said = System.nanoTime();
+            publishedAt = System.nanoTime();
             if (news) {
                 now();
             }
         });
     }
 
-    /** What this node says; null: nothing, or nothing any more. */
+    /** Returns this node's report for the store; null if none was published or it has expired. */
     final @Nullable OwnStoredState word() {
-        return System.nanoTime() - said > interval.toNanos() * LIVES ? null : own;
+        return System.nanoTime() - publishedAt > interval.toNanos() * LIVES ? null : own;
     }
 
-    /** Begins a round now. */
+    /** Begins a round of requests to the store now, or right after the running one. */
     final void now() {
         if (running) {
             again = true;
@@ -108,16 +109,19 @@ public abstract class PeerStoreClient implements AutoCloseable {
         }
         running = true;
         cancelTimer();
-        // What it throws fails the round as well: a store that is not asked any more would be trusted for ever.
+        // An exception fails the round too. Otherwise the rounds would stop, and the store would be trusted for ever.
         Future.succeededFuture()
                 .compose(begin -> round())
                 .timeout(deadline().toMillis(), TimeUnit.MILLISECONDS)
                 .onComplete(done -> post(() -> ended(done.cause())));
     }
 
-    /** A store that is given up anyway gets the time that TLS and a login take on a slow link or machine; else it would never be back. */
+    /**
+     * Returns the deadline of a round. A store that already counts as lost gets the time that TLS and a login take on a
+     * slow link or machine, or it would never come back.
+     */
     final Duration deadline() {
-        return failures < PeerStoreSync.FALL ? DEADLINE : DEADLINE.multipliedBy(PATIENT);
+        return failures < PeerStoreSync.FALL ? DEADLINE : DEADLINE.multipliedBy(LOST_DEADLINE_FACTOR);
     }
 
     private void cancelTimer() {
@@ -147,23 +151,23 @@ public abstract class PeerStoreClient implements AutoCloseable {
         }
     }
 
-    /** Tells the listener. */
-    final void tell(Map<NodeName, StoredPeerState> words) {
-        if (!words.isEmpty()) {
-            inOrder(() -> listener.heard(words));
+    /** Passes the peers' stored states to the listener. */
+    final void tell(Map<NodeName, StoredPeerState> states) {
+        if (!states.isEmpty()) {
+            inOrder(() -> listener.heard(states));
         }
     }
 
-    private void inOrder(Runnable telling) {
+    private void inOrder(Runnable call) {
         loop.executeBlocking(
                 () -> {
-                    telling.run();
+                    call.run();
                     return null;
                 },
                 true);
     }
 
-    /** The node of that name; empty: it is none, so that the key is somebody else's. */
+    /** Parses a node name; empty if it is not valid, which means that the key belongs to another program. */
     static Optional<NodeName> node(String name) {
         try {
             return Optional.of(new NodeName(name));
@@ -172,7 +176,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
         }
     }
 
-    /** What that peer says; empty when it is not understood, or is another's word. */
+    /** Parses a peer's stored report; empty if it is unreadable or names another node. */
     static Optional<NodeReport> understood(NodeName peer, String text) {
         try {
             return Optional.of(NodeReportJson.read(text.getBytes(StandardCharsets.UTF_8)))
@@ -182,7 +186,7 @@ public abstract class PeerStoreClient implements AutoCloseable {
         }
     }
 
-    /** Ends it: no round begins any more. Any thread. */
+    /** Closes the client, so that no further round begins. Any thread may call this. */
     @Override
     public final void close() {
         loop.runOnContext(end -> {

@@ -23,20 +23,20 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The line to the store of a large fleet: tells it what this node says, takes what the others say, and knows whether it can be
- * trusted. With the first question that it does not answer, everybody checks for himself again. Safe for use by several
- * threads.
+ * Connects this node to the store of a large fleet. It publishes this node's report, takes the peers' reports, and
+ * knows whether the store can be trusted. After the first round that fails, this node checks every backend itself
+ * again. Thread-safe.
  */
 final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     static final int FALL = 3;
-    // What changes at once is told at once, in one word.
+    // Changes within this time are published together, in one report.
     private static final long SOON_MILLIS = 50;
 
     private final Vertx vertx;
     private final EventSink events;
     private final InstantSource clock;
     private final Consumer<UnaryOperator<Peers>> change;
-    private final AtomicBoolean telling = new AtomicBoolean();
+    private final AtomicBoolean publishScheduled = new AtomicBoolean();
     private @Nullable Supplier<NodeReport> own;
     private @Nullable Function<Optional<ServiceName>, Optional<Endpoint>> primaries;
     private volatile @Nullable Line line;
@@ -46,13 +46,13 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     private int failures;
     private Instant since;
 
-    /** What is open, and of which settings. */
+    /** The open client of the store, with the settings that it was made from. */
     private record Line(NodeSettings.Peers settings, PeerStoreClient carrier, long timer) {}
 
     /**
-     * One that tells nobody anything yet.
+     * Creates the connection, which publishes nothing yet.
      *
-     * @param change changes the fleet; not called while this object is locked
+     * @param change applies a change to the peers; it is not called while this object is locked
      */
     PeerStoreSync(Vertx vertx, EventSink events, InstantSource clock, Consumer<UnaryOperator<Peers>> change) {
         this.vertx = vertx;
@@ -63,21 +63,21 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
     }
 
     /**
-     * Knows from now on what to tell, and who is to hear of what is told.
+     * Sets the source of this node's report, and the stage that is told of the peers' reports.
      *
-     * @param word what this node says of itself
-     * @param offered where the offered primary of that service is, or of the only one that has a primary
+     * @param report supplies this node's report
+     * @param offered gives the address of a service's offered primary, or of the only service that has a primary
      */
     synchronized void start(
-            Supplier<NodeReport> word,
-            CheckSharingStage duties,
+            Supplier<NodeReport> report,
+            CheckSharingStage sharing,
             Function<Optional<ServiceName>, Optional<Endpoint>> offered) {
-        own = word;
-        observers = duties;
+        own = report;
+        observers = sharing;
         primaries = offered;
     }
 
-    /** Listens to those peers through the store of those settings from now on. */
+    /** Follows these peers from now on, through the store that the settings name. */
     synchronized void follow(Configuration running, Set<NodeName> peers) {
         NodeSettings.Peers wanted = running.settings().peers();
         Line open = line;
@@ -89,7 +89,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         }
         if (line == null && wanted.store().isPresent() && own != null) {
             PeerStoreClient carrier =
-                    carrier(wanted, wanted.store().get(), running.settings().node());
+                    openClient(wanted, wanted.store().get(), running.settings().node());
             long timer = vertx.setPeriodic(wanted.interval().toMillis(), tick -> publishSoon());
             line = new Line(wanted, carrier, timer);
             failures = 0;
@@ -102,7 +102,7 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         share();
     }
 
-    private PeerStoreClient carrier(NodeSettings.Peers peers, PeerStore store, NodeName self) {
+    private PeerStoreClient openClient(NodeSettings.Peers peers, PeerStore store, NodeName self) {
         return switch (store) {
             case PeerStore.Redis redis ->
                 new RedisPeerStore(vertx, redis, peers.interval(), self, () -> address(redis), this);
@@ -115,52 +115,52 @@ final class PeerStoreSync implements PeerStoreClient.Listener, AutoCloseable {
         return redis.address().or(() -> offered == null ? Optional.empty() : offered.apply(redis.service()));
     }
 
-    /** Tells the store what this node says now, soon; several calls are one. */
+    /** Publishes this node's present report soon. Calls in quick succession are merged. */
     void publishSoon() {
-        if (line != null && telling.compareAndSet(false, true)) {
+        if (line != null && publishScheduled.compareAndSet(false, true)) {
             vertx.setTimer(SOON_MILLIS, now -> {
-                telling.set(false);
-                vertx.executeBlocking(this::tell, false);
+                publishScheduled.set(false);
+                vertx.executeBlocking(this::publish, false);
             });
         }
     }
 
-    private @Nullable Void tell() {
+    private @Nullable Void publish() {
         Line open;
-        Supplier<NodeReport> word;
+        Supplier<NodeReport> report;
         synchronized (this) {
             open = line;
-            word = own;
+            report = own;
         }
-        CheckSharingStage duties = observers;
-        if (open != null && word != null && duties != null && duties.isChecking()) {
-            open.carrier().publish(duties.telling(word.get()));
+        CheckSharingStage sharing = observers;
+        if (open != null && report != null && sharing != null && sharing.isChecking()) {
+            open.carrier().publish(sharing.telling(report.get()));
         }
         return null;
     }
 
-    /** The fleet has changed. */
+    /** Passes a change of the peers on to the stage that shares out the checks. */
     void changed(Peers before, Peers after) {
         fleet = after;
-        CheckSharingStage duties = observers;
-        if (duties != null) {
+        CheckSharingStage sharing = observers;
+        if (sharing != null) {
             if (!before.alive().equals(after.alive())) {
                 share();
             }
-            duties.heard(before, after);
+            sharing.heard(before, after);
         }
     }
 
     private void share() {
-        CheckSharingStage duties = observers;
-        if (duties != null) {
-            duties.share(fleet, trusted);
+        CheckSharingStage sharing = observers;
+        if (sharing != null) {
+            sharing.share(fleet, trusted);
         }
     }
 
     @Override
-    public void heard(Map<NodeName, StoredPeerState> words) {
-        change.accept(now -> now.isShared() ? now.heard(words, clock.instant()) : now);
+    public void heard(Map<NodeName, StoredPeerState> states) {
+        change.accept(now -> now.isShared() ? now.heard(states, clock.instant()) : now);
     }
 
     @Override

@@ -20,12 +20,12 @@ import org.bolabaden.outrider.drain.Drains;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * The other sidecars, as they are seen from here. Immutable and pure.
+ * The other sidecars, as this node sees them. Immutable and pure.
  *
- * <p>What a silent one said last still holds: a drain does not end because the node that made it is out of reach.
+ * <p>The last report of a silent peer still holds: a drain does not end because the node that made it is out of reach.
  */
 public final class Peers implements DrainSource {
-    /** There is no other node. */
+    /** The peers of a node that is alone. */
     public static final Peers NONE = new Peers(Map.of(), false);
 
     private final Map<NodeName, Peer> members;
@@ -50,21 +50,20 @@ public final class Peers implements DrainSource {
         revoked = Set.copyOf(ended);
     }
 
-    /** All of them, in the order in which they are configured. */
+    /** Returns all peers, in the order in which they are configured. */
     public Collection<Peer> members() {
         return members.values();
     }
 
-    /** The one of that node. */
     public Optional<Peer> of(NodeName node) {
         return Optional.ofNullable(members.get(node));
     }
 
     /**
-     * The same, with those members and no others.
+     * Returns a copy that has exactly the wanted peers.
      *
-     * @param remembered what those that are new here said to an earlier process
-     * @param byStore whether they are heard through a store, and not asked
+     * @param remembered the reports that an earlier process saved, which new peers start with
+     * @param byStore true if the reports come through a store instead of direct requests
      */
     public Peers following(
             Map<NodeName, URI> wanted, Map<NodeName, NodeReport> remembered, boolean byStore, Instant now) {
@@ -76,20 +75,20 @@ public final class Peers implements DrainSource {
         return new Peers(next, byStore);
     }
 
-    /** Whether they are heard through a store, and not asked. */
+    /** Returns true if the peers' reports come through a store instead of direct requests. */
     public boolean isShared() {
         return shared;
     }
 
-    /** Those that answer. */
+    /** Returns the names of the peers that are up. */
     public Set<NodeName> alive() {
         return members.values().stream().filter(Peer::up).map(Peer::node).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The same after the store was read; words of those that are no members are none. */
-    public Peers heard(Map<NodeName, StoredPeerState> words, Instant now) {
+    /** Returns the peers after a reading of the store. States of nodes that are not peers are ignored. */
+    public Peers heard(Map<NodeName, StoredPeerState> states, Instant now) {
         Map<NodeName, Peer> next = new LinkedHashMap<>(members);
-        words.forEach((node, word) -> next.computeIfPresent(node, (same, member) -> switch (word) {
+        states.forEach((node, state) -> next.computeIfPresent(node, (same, member) -> switch (state) {
             case StoredPeerState.Same said -> member.answered(Optional.empty(), now);
             case StoredPeerState.News said -> member.answered(Optional.of(said.view()), now);
             case StoredPeerState.Absent gone -> member.absent(now);
@@ -97,39 +96,39 @@ public final class Peers implements DrainSource {
         return new Peers(next, shared);
     }
 
-    /** The same while the store is out of reach: of nobody is it known whether he is there. */
+    /** Returns the peers with unknown contact, for the time in which the store is out of reach. */
     public Peers blind(String why, Instant now) {
         Map<NodeName, Peer> next = new LinkedHashMap<>(members);
         next.replaceAll((node, member) -> member.unknown(why, now));
         return new Peers(next, shared);
     }
 
-    /** The same after that one answered; empty: as before. */
+    /** Returns the peers after one of them answered. Empty news mean an unchanged report. */
     public Peers answered(NodeName node, Optional<NodeReport> news, Instant now) {
         return changed(node, member -> member.answered(news, now));
     }
 
-    /** The same, with whether that one is sent the token of the peers itself. */
+    /** Returns the peers with a note of whether that one is sent the plain token. */
     public Peers sentToken(NodeName node, boolean itself) {
         return changed(node, member -> member.sentToken(itself));
     }
 
-    /** The same after a question to that one had no answer. */
+    /** Returns the peers after a request to one of them had no answer. */
     public Peers failed(NodeName node, String why, Instant now) {
         return changed(node, member -> member.failed(why, false, now));
     }
 
-    /** The same after that one, or what listens in its place, has given a wrong answer. */
+    /** Returns the peers after one of them, or a program that listens in its place, gave a wrong answer. */
     Peers mistaken(NodeName node, String why, Instant now) {
         return changed(node, member -> member.failed(why, true, now));
     }
 
-    /** The same after {@code by} has passed on the report of that one; empty: as before. */
+    /** Returns the peers after {@code by} relayed the report of {@code node}. Empty news mean an unchanged report. */
     Peers relayed(NodeName node, NodeName by, Optional<NodeReport> news, Instant now) {
         return changed(node, member -> member.relayed(by, news, now));
     }
 
-    /** The same, in which a peer that is no way to another any more does not keep that one up. */
+    /** Drops each relay that no longer reaches its peer, so that it does not keep that peer up. */
     Peers withoutLostRelays(Instant now) {
         Peers next = this;
         for (Peer member : members.values()) {
@@ -140,12 +139,15 @@ public final class Peers implements DrainSource {
         return next;
     }
 
-    /** The same after the report of that one could not be had from another peer. */
+    /** Returns the peers after the report of one of them could not be fetched through a relay. */
     Peers unrelayed(NodeName node, Instant now) {
         return changed(node, member -> member.unrelayed(now));
     }
 
-    /** For each peer that does not answer, the peer to ask for its report. Those that say they reach it take turns until one has it. */
+    /**
+     * Returns, for each peer that does not answer, the relay to ask for its report. The peers that claim to reach it
+     * are tried in turn until one delivers.
+     */
     Map<NodeName, NodeName> relays() {
         Map<NodeName, NodeName> relays = new LinkedHashMap<>();
         for (Peer member : members.values()) {
@@ -180,9 +182,9 @@ public final class Peers implements DrainSource {
     }
 
     /**
-     * The nodes whose sidecar neither this node nor a majority of all nodes reaches, and since when this one does not. One
-     * that is merely cut off from us is not among them: then the others see it. Through a store all see the same: there the
-     * living have to be the majority.
+     * Returns the nodes whose sidecar is unreachable for this node and for a majority of all nodes, each with the time
+     * at which this node lost it. A node that is only cut off from this one is not included, since the others still see
+     * it. With a store all nodes see the same, so the live nodes must be the majority.
      */
     public Map<NodeName, Instant> lost() {
         Map<NodeName, Instant> lost = new LinkedHashMap<>();
@@ -203,7 +205,7 @@ public final class Peers implements DrainSource {
         return lost;
     }
 
-    /** What those say of their Traefiks that were heard since this process began. */
+    /** Returns the Traefik routes offered by each peer that was heard since this process began. */
     public Map<NodeName, Optional<NodeOffers>> offers() {
         Map<NodeName, Optional<NodeOffers>> all = new LinkedHashMap<>();
         members.forEach((node, member) -> member.view()
@@ -220,7 +222,7 @@ public final class Peers implements DrainSource {
         return all;
     }
 
-    /** What those say of their containers that were heard since this process began. */
+    /** Returns the published containers of each peer that was heard since this process began. */
     public Map<NodeName, List<PublishedService>> containers() {
         Map<NodeName, List<PublishedService>> all = new LinkedHashMap<>();
         members.forEach((node, member) -> member.view()

@@ -3,39 +3,40 @@ package org.bolabaden.outrider.peers;
 import java.time.Duration;
 
 /**
- * When a peer is asked again. One that is asked to wait answers when it has news, or else after an interval, and is asked again
- * at once, so that it can tell the next news. One that does not wait, as in earlier releases, is asked once an interval. Pure.
+ * Decides when a peer is asked again. A peer that is asked to wait answers when it has news, or else after an interval.
+ * It is then asked again at once, so that it can deliver the next news. A peer that does not wait, as in earlier
+ * releases, is asked once an interval. Pure.
  *
- * @param interval from one question to the next
+ * @param interval the time from one request to the next
  * @param waiting whether peers are asked to wait for news
  */
 record QuestionPace(Duration interval, boolean waiting) {
-    /** Whoever has news all the time is asked ten times a second. */
+    /** The shortest pause: a peer that always has news is asked ten times a second. */
     static final Duration SHORTEST = Duration.ofMillis(100);
 
-    /** What came of a question. */
+    /** The outcome of a request to a peer. */
     enum Outcome {
-        /** The peer offers something else than before. */
+        /** The peer's offers have changed. */
         NEWS,
-        /** It offers what it did. */
+        /** The peer's offers are unchanged. */
         SAME,
-        /** No answer, or no good one. */
+        /** The peer gave no answer, or a wrong one. */
         FAILED
     }
 
     /**
-     * For how long a peer may wait with its answer.
+     * Returns how long a peer may hold its answer.
      *
-     * @param known whether its last answer is known: else there is nothing to compare with
+     * @param known true if its last answer is known; without that the peer has nothing to compare with
      */
     Duration patience(boolean known) {
         return waiting && known ? interval : Duration.ZERO;
     }
 
     /**
-     * The pause before the next question.
+     * Returns the pause before the next request to the peer.
      *
-     * @param took from the last question to its answer
+     * @param took the time from the last request to its answer
      */
     Duration pause(Outcome outcome, Duration took) {
         if (!waiting) {

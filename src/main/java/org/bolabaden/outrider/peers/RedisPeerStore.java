@@ -27,19 +27,20 @@ import org.bolabaden.outrider.registry.PeerStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Through a Redis. Each node has two keys that expire: {@code node:NAME}, three intervals long, with the tag of what it says,
- * and {@code view:NAME} with what it says. A look reads the tags of all others in one MGET and then what is new; a message on
- * the channel {@code changed} names a node whose word is new already.
+ * Exchanges the nodes' reports through Redis. Each node has two keys that expire: {@code view:NAME} holds its report,
+ * and {@code node:NAME}, which lives for three intervals, holds the report's tag. A round reads the tags of all peers
+ * in one MGET, and then the reports that changed. A message on the channel {@code changed} names a node that has just
+ * stored a new report.
  */
 public final class RedisPeerStore extends PeerStoreClient {
-    // A word outlives its node's sign of life: who reads it has just seen that one.
-    private static final int WORD_LIVES = 30;
-    // What a node of thousands of backends says is a megabyte.
+    // A report lives longer than its node's tag, so that a peer that has just read the tag still finds the report.
+    private static final int REPORT_LIVES = 30;
+    // Only a few reports are fetched at once, because that of a node with thousands of backends takes a megabyte.
     private static final int AT_ONCE = 4;
     private static final int LARGEST_ANSWER = 8 * 1024 * 1024;
     private static final int NODES_PER_LOOK = 100;
 
-    private final PeerStore.Redis how;
+    private final PeerStore.Redis settings;
     private final NodeName self;
     private final Supplier<Optional<Endpoint>> address;
     private final RedisConnector connector;
@@ -49,11 +50,11 @@ public final class RedisPeerStore extends PeerStoreClient {
     private @Nullable String published;
     private @Nullable Lines lines;
     private int attempts;
-    // In a cluster: the member that has our keys, until it fails.
+    // In a Redis Cluster, the member that holds Outrider's keys. It is used until it fails.
     private Optional<Endpoint> member = Optional.empty();
     private @Nullable Long looked;
 
-    /** The two connections, and when they were made. */
+    /** The connections for commands and for the subscription, and when they were made. */
     private record Lines(Endpoint to, RedisConnection ask, RedisConnection hear, long at) {
         void close() {
             ask.close();
@@ -62,19 +63,19 @@ public final class RedisPeerStore extends PeerStoreClient {
     }
 
     /**
-     * Connects with the first look.
+     * Creates the client, which connects to Redis in its first round.
      *
-     * @param address where it is now; empty: nobody knows
+     * @param address supplies the present address of Redis; empty if it is unknown
      */
     public RedisPeerStore(
             Vertx vertx,
-            PeerStore.Redis how,
+            PeerStore.Redis settings,
             Duration interval,
             NodeName self,
             Supplier<Optional<Endpoint>> address,
             Listener listener) {
         super(vertx, interval, listener);
-        this.how = how;
+        this.settings = settings;
         this.self = self;
         this.address = address;
         this.connector = new RedisConnector(
@@ -109,7 +110,8 @@ public final class RedisPeerStore extends PeerStoreClient {
 
     private void hungUp(int attempt) {
         if (attempt == attempts) {
-            // One that hangs up at once would else be asked without a pause.
+            // Only a connection that lasted is renewed at once. A server that hangs up immediately would otherwise be
+            // dialled without a pause.
             boolean steady = lines != null && System.nanoTime() - lines.at() >= interval.toNanos();
             hangUp();
             if (steady) {
@@ -123,16 +125,16 @@ public final class RedisPeerStore extends PeerStoreClient {
         Optional<Endpoint> to = address.get();
         if (to.isEmpty()) {
             return Future.failedFuture("no primary is offered for "
-                    + how.service().map(Object::toString).orElse("any service") + " (peers.redis)");
+                    + settings.service().map(Object::toString).orElse("any service") + " (peers.redis)");
         }
         Endpoint first = to.get();
         return round(first)
                 .recover(failure -> {
-                    member = RedisStoreFailures.movedTo(failure, how.prefix(), member.orElse(first));
+                    member = RedisStoreFailures.movedTo(failure, settings.prefix(), member.orElse(first));
                     return member.isPresent() ? round(first) : Future.failedFuture(failure);
                 })
                 .recover(failure ->
-                        Future.failedFuture("Redis at " + first + ": " + RedisStoreFailures.told(failure, how)));
+                        Future.failedFuture("Redis at " + first + ": " + RedisStoreFailures.told(failure, settings)));
     }
 
     private Future<Void> round(Endpoint configured) {
@@ -140,23 +142,23 @@ public final class RedisPeerStore extends PeerStoreClient {
         if (lines != null && !lines.to().equals(to)) {
             hangUp();
         }
-        // Members that are named by their addresses show the certificate of the cluster's name.
+        // Cluster members that are named by address present the certificate for the cluster's name.
         Future<Lines> open = lines == null
                 ? connect(to, HostName.isAddress(to.host()) ? configured.host() : to.host())
                 : Future.succeededFuture(lines);
-        return open.compose(this::say).compose(this::look);
+        return open.compose(this::publishOwn).compose(this::readPeers);
     }
 
     private Future<Lines> connect(Endpoint to, String serverName) {
         int attempt = attempts;
         ConnectionTarget there = new ConnectionTarget(
                 to,
-                how.login(),
+                settings.login(),
                 new CheckTls(
-                        how.tls(),
-                        how.caFile(),
+                        settings.tls(),
+                        settings.caFile(),
                         Optional.of(serverName).filter(name -> !HostName.isAddress(name)),
-                        how.credentials()),
+                        settings.credentials()),
                 LoginUse.ALWAYS);
         return connector
                 .dial(there, 0, deadline())
@@ -177,7 +179,7 @@ public final class RedisPeerStore extends PeerStoreClient {
 
     private Future<RedisConnection> subscribe(RedisConnection hear, int attempt) {
         hear.listen(this::message, ended -> post(() -> hungUp(attempt)));
-        return hear.ask(deadline(), "SUBSCRIBE", how.prefix() + "changed").map(hear);
+        return hear.ask(deadline(), "SUBSCRIBE", settings.prefix() + "changed").map(hear);
     }
 
     private void message(List<String> words) {
@@ -192,36 +194,36 @@ public final class RedisPeerStore extends PeerStoreClient {
         }
     }
 
-    /** Says that this node lives, and what it says when that is new. */
-    private Future<Lines> say(Lines to) {
-        OwnStoredState word = word();
-        if (word == null) {
+    /** Renews this node's keys in Redis, and stores its report if that has changed. */
+    private Future<Lines> publishOwn(Lines to) {
+        OwnStoredState report = word();
+        if (report == null) {
             return Future.succeededFuture(to);
         }
         String life = Long.toString(interval.multipliedBy(LIVES).toMillis());
-        String longer = Long.toString(interval.multipliedBy(WORD_LIVES).toMillis());
-        String view = how.prefix() + "view:" + self;
-        boolean news = !word.tag().equals(published);
+        String longer = Long.toString(interval.multipliedBy(REPORT_LIVES).toMillis());
+        String view = settings.prefix() + "view:" + self;
+        boolean news = !report.tag().equals(published);
         Future<Reply> stored = news
-                ? to.ask().ask("SET", view, word.text(), "PX", longer)
+                ? to.ask().ask("SET", view, report.text(), "PX", longer)
                 : to.ask().ask("PEXPIRE", view, longer).onSuccess(kept -> {
                     if (kept.text().equals("0")) {
                         published = null;
                     }
                 });
-        return stored.compose(done -> to.ask().ask("SET", how.prefix() + "node:" + self, word.tag(), "PX", life))
+        return stored.compose(done -> to.ask().ask("SET", settings.prefix() + "node:" + self, report.tag(), "PX", life))
                 .compose(done -> news
-                        ? to.ask().ask("PUBLISH", how.prefix() + "changed", self.value())
+                        ? to.ask().ask("PUBLISH", settings.prefix() + "changed", self.value())
                         : Future.succeededFuture(done))
                 .map(done -> {
-                    published = news ? word.tag() : published;
+                    published = news ? report.tag() : published;
                     return to;
                 });
     }
 
-    /** Looks at those that were named, and, when it is time, at all. */
-    private Future<Void> look(Lines at) {
-        // What a large fleet is asked for grows with its size; how often, falls with it.
+    /** Reads the tags of the peers that announced a change, or of all peers when that is due. */
+    private Future<Void> readPeers(Lines at) {
+        // Reading all tags costs more in a larger fleet, so it is done less often there.
         long now = System.nanoTime();
         long pause = interval.toNanos() * (1 + peers.size() / NODES_PER_LOOK) - interval.toNanos() / 2;
         boolean due = looked == null || now - looked >= pause;
@@ -261,9 +263,9 @@ public final class RedisPeerStore extends PeerStoreClient {
             for (int i = 0; i < now.size(); i++) {
                 if (!texts.get(i).isEmpty()) {
                     NodeName peer = now.get(i);
-                    OwnStoredState word = OwnStoredState.of(texts.get(i));
-                    understood(peer, word.text()).ifPresent(view -> {
-                        known.put(peer, word.tag());
+                    OwnStoredState report = OwnStoredState.of(texts.get(i));
+                    understood(peer, report.text()).ifPresent(view -> {
+                        known.put(peer, report.tag());
                         words.put(peer, new StoredPeerState.News(view));
                     });
                 }
@@ -273,10 +275,10 @@ public final class RedisPeerStore extends PeerStoreClient {
         });
     }
 
-    /** One each, empty where there is none. */
+    /** Reads one key for each node. The text is empty where the key is missing. */
     private Future<List<String>> values(Lines at, String kind, List<NodeName> nodes) {
         List<String> words = new ArrayList<>(List.of("MGET"));
-        nodes.forEach(node -> words.add(how.prefix() + kind + node));
+        nodes.forEach(node -> words.add(settings.prefix() + kind + node));
         return at.ask()
                 .ask(words.toArray(String[]::new))
                 .compose(answer -> answer.words().size() == nodes.size()

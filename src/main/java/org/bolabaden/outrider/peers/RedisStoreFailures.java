@@ -7,7 +7,7 @@ import org.bolabaden.outrider.redis.RedisRefusedException;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.PeerStore;
 
-/** What a Redis that is used as a store means by a refusal. Pure. */
+/** Interprets the errors of a Redis that serves as the peers' store. Pure. */
 final class RedisStoreFailures {
     private static final Pattern MOVED = Pattern.compile("MOVED [0-9]+ \\[?([^\\s\\]]*)]?:([0-9]{1,5})");
     private static final Pattern TAGGED = Pattern.compile("[^{]*\\{[^}]+}.*");
@@ -27,8 +27,8 @@ final class RedisStoreFailures {
         }
     }
 
-    /** Its words, and what to do. */
-    static String told(Throwable failure, PeerStore.Redis how) {
+    /** Returns the failure's message with a remedy. */
+    static String told(Throwable failure, PeerStore.Redis settings) {
         String remedy =
                 switch (failure instanceof RedisRefusedException refused ? refused.code() : "") {
                     case "MOVED", "CROSSSLOT" ->
@@ -40,7 +40,7 @@ final class RedisStoreFailures {
                     // With TLS 1.3 a certificate is refused after the handshake, and all that is seen is that Redis
                     // hangs up.
                     default ->
-                        how.tls()
+                        settings.tls()
                                 ? "see that it runs, and that ca_file, certificate and key in peers.redis are valid"
                                 : "see that it runs, and whether it wants tls: true";
                 };

@@ -21,7 +21,10 @@ import org.bolabaden.outrider.registry.Edition;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
 
-/** Asks peers for certificates with their keys, and for the registry; {@link Seal} protects them. Also where a store carries all else, they come directly. */
+/**
+ * Fetches certificates with their private keys, and the registry, from peers. {@link Seal} protects them on the way.
+ * They are fetched directly even if a store carries the reports.
+ */
 public final class SealedFetch implements CertificatePeers, EditionPeers {
     private static final int OK = 200;
     private static final int NOT_AUTHORIZED = 401;
@@ -40,7 +43,7 @@ public final class SealedFetch implements CertificatePeers, EditionPeers {
         this.settings = settings;
     }
 
-    /** What those peers say of their certificates, and whether they answer. */
+    /** Returns each peer's report of its certificates, and whether the peer answers. */
     static List<PeerCertificates> of(Peers fleet) {
         return fleet.members().stream()
                 .map(peer -> new PeerCertificates(

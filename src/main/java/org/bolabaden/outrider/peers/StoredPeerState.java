@@ -1,13 +1,13 @@
 package org.bolabaden.outrider.peers;
 
-/** What the store has of one peer. */
+/** The state of one peer in the store. */
 public sealed interface StoredPeerState {
-    /** It is alive, and says what it said before. */
+    /** The peer is alive, and its report is unchanged. */
     record Same() implements StoredPeerState {}
 
-    /** It is alive, and says this. */
+    /** The peer is alive, and has stored this new report. */
     record News(NodeReport view) implements StoredPeerState {}
 
-    /** Its key is not there, or no longer. */
+    /** The peer's key is missing from the store or has expired. */
     record Absent() implements StoredPeerState {}
 }

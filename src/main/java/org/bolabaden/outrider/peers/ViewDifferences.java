@@ -16,19 +16,19 @@ import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * In what the nodes differ, and for how long: a backend that one sees down and the other up, which is a path that is broken
- * for one of them; a registry that one has and the other has not. Told when it lasts, and when it is over. Immutable and
- * pure.
+ * Tracks in what this node and its peers disagree, and for how long. One node may see a backend down that the other
+ * sees up, which points to a broken path, or they may serve different registries. A difference is reported when it
+ * lasts, and again when it ends. Immutable and pure.
  *
- * @param open what they differ in now
+ * @param open the present differences
  */
 public record ViewDifferences(Map<Topic, Since> open) {
-    /** They differ in nothing. */
+    /** The state in which all nodes agree. */
     public static final ViewDifferences NONE = new ViewDifferences(Map.of());
 
-    // Two that check the same backend every two seconds decide within a few of each other.
+    // Two nodes that check a backend every two seconds reach their verdicts within a few seconds of each other.
     private static final Duration VERDICTS_LAST = Duration.ofSeconds(10);
-    // A registry is distributed to all within its interval.
+    // A new registry reaches all nodes within one interval of its distribution.
     private static final Duration REGISTRIES_LAST = Duration.ofSeconds(90);
     private static final int MOST_NAMED = 5;
 
@@ -38,7 +38,7 @@ public record ViewDifferences(Map<Topic, Since> open) {
 
     /** Something in which this node and a peer differ. */
     public sealed interface Topic extends Comparable<Topic> {
-        /** With whom. */
+        /** The peer that disagrees with this node. */
         NodeName peer();
 
         @Override
@@ -48,39 +48,40 @@ public record ViewDifferences(Map<Topic, Since> open) {
     }
 
     /**
-     * Backends on one node.
+     * A disagreement about the backends on one node.
      *
      * @param on the node that the backends run on
-     * @param downThere whether the peer sees them down; otherwise we do
+     * @param downThere true if the peer sees them down, false if this node does
      */
     public record Verdicts(NodeName peer, NodeName on, boolean downThere) implements Topic {}
 
-    /** The registry. */
+    /** A disagreement about the version of the registry. */
     public record Registries(NodeName peer) implements Topic {}
 
     /**
-     * How long already.
+     * The age and description of a difference.
      *
-     * @param at since when
-     * @param told whether it was told
-     * @param words about what, for people
+     * @param at when it began
+     * @param told true if it was reported
+     * @param words its description for the user
      */
     public record Since(Instant at, boolean told, String words) {}
 
-    /** The next one, and what it is worth telling. */
+    /** The differences after a comparison, and the events to emit. */
     public record Step(ViewDifferences next, List<Event> events) {}
 
     /**
-     * Compares once more.
+     * Compares this node's report with those of its peers.
      *
-     * @param own what this node says of itself
-     * @param backends those of its registry
-     * @param duties of a peer, only its word on what it observes is compared
+     * @param own this node's report
+     * @param backends the backends of this node's registry
+     * @param assignment a peer's verdicts are compared only for the backends that it observes
      */
-    public Step look(NodeReport own, Collection<Backend> backends, Peers fleet, CheckAssignment duties, Instant now) {
+    public Step look(
+            NodeReport own, Collection<Backend> backends, Peers fleet, CheckAssignment assignment, Instant now) {
         Map<Topic, Since> next = new HashMap<>();
         List<Event> events = new ArrayList<>();
-        present(own, backends, fleet, duties).forEach((topic, words) -> {
+        present(own, backends, fleet, assignment).forEach((topic, words) -> {
             Since known = open.getOrDefault(topic, new Since(now, false, words));
             boolean due = !known.told() && !now.isBefore(known.at().plus(lasting(topic)));
             if (due) {
@@ -104,14 +105,14 @@ public record ViewDifferences(Map<Topic, Since> open) {
     }
 
     private static Map<Topic, String> present(
-            NodeReport own, Collection<Backend> backends, Peers fleet, CheckAssignment duties) {
+            NodeReport own, Collection<Backend> backends, Peers fleet, CheckAssignment assignment) {
         Map<Topic, String> found = new TreeMap<>();
         for (Peer member : fleet.members()) {
-            // Who is cut off sees everything down, and says so itself.
+            // An isolated node is not compared: it sees every backend down, and reports its isolation itself.
             if (member.up() && own.isolated().isEmpty()) {
                 member.view()
                         .filter(view -> view.isolated().isEmpty())
-                        .ifPresent(view -> compare(own, backends, duties, view, found));
+                        .ifPresent(view -> compare(own, backends, assignment, view, found));
             }
         }
         return found;
@@ -120,7 +121,7 @@ public record ViewDifferences(Map<Topic, Since> open) {
     private static void compare(
             NodeReport own,
             Collection<Backend> backends,
-            CheckAssignment duties,
+            CheckAssignment assignment,
             NodeReport peer,
             Map<Topic, String> found) {
         if (!peer.registry().equals(own.registry())) {
@@ -135,7 +136,7 @@ public record ViewDifferences(Map<Topic, Since> open) {
         }
         Map<Topic, Set<String>> differing = new HashMap<>();
         for (Backend backend : backends) {
-            if (!duties.observes(peer.node(), backend.id())) {
+            if (!assignment.observes(peer.node(), backend.id())) {
                 continue;
             }
             boolean downHere = own.notUp().get(backend.id()) == Verdict.Status.DOWN;

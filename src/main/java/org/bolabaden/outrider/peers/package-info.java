@@ -1,10 +1,10 @@
 /**
- * What the sidecars of the other nodes say. Each asks each other every two seconds for {@link
- * org.bolabaden.outrider.peers.NodeReport}: its drains, what it sees down, which registry it serves, whether it is cut off. Where
- * containers' labels are discovered, a node that offers something else answers at once. In come their answers and their silence;
- * out go {@link org.bolabaden.outrider.peers.Peers}, an immutable snapshot, and drains for the plan. {@link
- * org.bolabaden.outrider.peers.PeerExchange} asks, the rest is pure. Nothing here decides who serves, and losing all peers
- * changes nothing.
+ * Exchanges reports between the sidecars of all nodes. Every two seconds each sidecar asks each other one for its
+ * {@link org.bolabaden.outrider.peers.NodeReport}: its drains, the backends that it sees down, the registry that it
+ * serves, and whether it is isolated. With discovery, a node whose offers change answers at once. In come the peers'
+ * answers and failures; out go {@link org.bolabaden.outrider.peers.Peers}, an immutable snapshot, and drains for the
+ * plan. {@link org.bolabaden.outrider.peers.PeerExchange} sends the requests, or a store carries the reports. Nothing
+ * here decides which backend serves, and losing all peers changes nothing.
  */
 @NullMarked
 package org.bolabaden.outrider.peers;

@@ -19,33 +19,37 @@ import org.jspecify.annotations.Nullable;
  * connection to the API, so it does the reading at the end of a turn.
  */
 public final class AllRouters {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final AtomicReference<@Nullable CompletableFuture<Optional<Reading>>> question = new AtomicReference<>();
+    private final AtomicReference<@Nullable CompletableFuture<Optional<Reading>>> pendingRequest =
+            new AtomicReference<>();
     private final Runnable wakePoller;
 
-    /** The routers, and how long Traefik took to list them. */
+    /** Traefik's HTTP routers, and how long Traefik took to list them. */
     public record Reading(Collection<Router> routers, Duration took) {}
 
     AllRouters(Runnable wakePoller) {
         this.wakePoller = wakePoller;
     }
 
-    /** Blocks until the poller has read them; empty if the API does not answer. For one thread at a time. */
+    /**
+     * Blocks until the poller has read the routers; empty if the API does not answer. Only one thread may call this at
+     * a time.
+     */
     public Optional<Reading> read() throws InterruptedException {
         CompletableFuture<Optional<Reading>> answer = new CompletableFuture<>();
-        question.set(answer);
+        pendingRequest.set(answer);
         wakePoller.run();
         try {
-            return answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException unanswered) {
             return Optional.empty();
         }
     }
 
-    /** Answers the question that waits, if there is one. */
+    /** Reads the routers for the thread that waits in {@link #read}, if there is one. */
     void answer(Optional<TraefikApi> api) {
-        CompletableFuture<Optional<Reading>> asked = question.getAndSet(null);
+        CompletableFuture<Optional<Reading>> asked = pendingRequest.getAndSet(null);
         if (asked != null) {
             asked.complete(api.flatMap(AllRouters::list));
         }
@@ -63,7 +67,7 @@ public final class AllRouters {
                             .values(),
                     took));
         } catch (IOException silent) {
-            // The poller reports it at its next reading.
+            // The poller reports the API's failure at its next reading.
             return Optional.empty();
         }
     }

@@ -30,9 +30,9 @@ final class ApiConnection implements AutoCloseable {
     private @Nullable Socket socket;
 
     /**
-     * An entry point, and the address to come from.
+     * An entry point of Traefik, and the source address from which to connect to it.
      *
-     * @param source empty: the one that the system chooses
+     * @param source empty to let the system choose the address
      */
     record Way(InetSocketAddress entryPoint, Optional<InetAddress> source) {
         URI url() {
@@ -42,7 +42,7 @@ final class ApiConnection implements AutoCloseable {
         }
     }
 
-    /** Thrown when a server is there, and does not have Outrider's router at that entry point. */
+    /** Thrown when a server answers at the entry point but does not have Outrider's router. */
     static final class NoRouterException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -74,7 +74,10 @@ final class ApiConnection implements AutoCloseable {
         this.tls = tls;
     }
 
-    /** Gets a path with its query. If Traefik has closed the kept connection, it asks once more on a new one. */
+    /**
+     * Sends a GET for a path with its query. If Traefik has closed the kept connection, the request is repeated once on
+     * a new one.
+     */
     TraefikHttp.Answer fetch(String path) throws IOException {
         Socket kept = socket;
         if (kept != null) {
@@ -93,7 +96,7 @@ final class ApiConnection implements AutoCloseable {
         socket = open;
         try {
             HttpExchange exchange = new HttpExchange(new Streams(open));
-            // Compressed, since decrypting a long list costs more than all else.
+            // Asks for gzip, since decrypting a long uncompressed list is the largest cost of a poll.
             Map<String, String> headers = Map.of(
                     "Host",
                     key.host(),
@@ -160,7 +163,7 @@ final class ApiConnection implements AutoCloseable {
                 open.close();
             }
         } catch (IOException alreadyBroken) {
-            // There is nothing left to release.
+            // The socket is broken already, so there is nothing left to release.
         }
     }
 }

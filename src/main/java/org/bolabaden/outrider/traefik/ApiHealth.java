@@ -7,32 +7,32 @@ import org.bolabaden.outrider.observe.Trouble;
 
 /** Counts the polls of Traefik's API that failed, and reports when it fails and recovers. One thread reports; any thread may ask. */
 final class ApiHealth {
-    private static final int TOLD_AT = 3;
+    private static final int REPORTED_AT = 3;
 
     private final EventSink events;
-    private final Trouble death;
+    private final Trouble downReport;
     private volatile Optional<String> lastFault = Optional.empty();
     private volatile Optional<String> silence = Optional.empty();
     private volatile int failures;
     private int unanswered;
-    private boolean toldOfAnswer;
+    private boolean refusalReported;
 
     ApiHealth(EventSink events) {
         this.events = events;
-        this.death = new Trouble(events);
+        this.downReport = new Trouble(events);
     }
 
-    /** Why the last poll failed. */
+    /** Returns why the last poll of Traefik's API failed; empty if it succeeded. */
     Optional<String> lastFault() {
         return lastFault;
     }
 
-    /** Why the last polls failed, once there were several. */
+    /** Returns why the last poll failed, but only after several failures in a row. */
     Optional<String> fault() {
-        return lastFault.filter(any -> failures >= TOLD_AT);
+        return lastFault.filter(any -> failures >= REPORTED_AT);
     }
 
-    /** Why Traefik counts as down. */
+    /** Returns why Traefik counts as down; empty if it does not. */
     Optional<String> silence() {
         return silence;
     }
@@ -43,7 +43,7 @@ final class ApiHealth {
     }
 
     void succeeded(TraefikApi api) {
-        if (failures >= TOLD_AT) {
+        if (failures >= REPORTED_AT) {
             events.emit(Event.info("traefik_api_recovered").reason(api + " answers"));
         }
         clear();
@@ -52,7 +52,7 @@ final class ApiHealth {
     /** Forgets all failures. */
     void clear() {
         failures = 0;
-        toldOfAnswer = false;
+        refusalReported = false;
         lastFault = Optional.empty();
         answered();
     }
@@ -61,25 +61,28 @@ final class ApiHealth {
     void answered() {
         unanswered = 0;
         silence = Optional.empty();
-        death.ends(() -> Event.info("traefik_up").reason("Traefik answers again"));
+        downReport.ends(() -> Event.info("traefik_up").reason("Traefik answers again"));
     }
 
     /** Notes that no server answers. */
     void unanswered(String where) {
-        if (++unanswered >= TOLD_AT) {
+        if (++unanswered >= REPORTED_AT) {
             String why = "it does not answer (" + where + ")";
             silence = Optional.of(why);
-            death.begins(() -> Event.error("traefik_down").reason(why + "; start it, or correct traefik.api"));
+            downReport.begins(() -> Event.error("traefik_down").reason(why + "; start it, or correct traefik.api"));
         }
     }
 
-    /** Reports the third failure in a row. If Traefik was down then, its first refusal is reported too, since that has another remedy. */
+    /**
+     * Counts a failed poll, and reports the third in a row. If Traefik was down then, its first refusal is reported
+     * too, since a refusal has another remedy.
+     */
     void failed(String why) {
         lastFault = Optional.of(why);
         int count = failures + 1;
         failures = count;
-        if (count == TOLD_AT || (count > TOLD_AT && !isUnanswered() && !toldOfAnswer)) {
-            toldOfAnswer = !isUnanswered();
+        if (count == REPORTED_AT || (count > REPORTED_AT && !isUnanswered() && !refusalReported)) {
+            refusalReported = !isUnanswered();
             events.emit(Event.warn("traefik_api_failed").reason(why));
         }
     }

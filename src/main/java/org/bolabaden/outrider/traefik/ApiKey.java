@@ -8,9 +8,11 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * What opens Outrider's own router to Traefik's API. Both parts are random and new at each start.
+ * The host name and password that open Outrider's own router to Traefik's API. Both parts are random and new at each
+ * start.
  *
- * @param host the router's host name. Traefik's configuration has it, so it is not the secret; it keeps other requests away
+ * @param host the router's host name. Traefik's configuration has it, so it is not the secret; it keeps other requests
+ *     away
  * @param password lives in this process alone; Traefik gets its hash
  */
 record ApiKey(String host, String password) {

@@ -68,7 +68,7 @@ final class ApiRouter {
         }
     }
 
-    /** Whether the file has to keep the router out of the access log from the next {@link #keep} on. */
+    /** Sets whether the file keeps the router out of Traefik's access log, from the next {@link #keep} on. */
     void unlogged(boolean wanted) {
         unlogged = wanted;
     }
@@ -109,12 +109,17 @@ final class ApiRouter {
         return ignoredSince.isPresent() && attempt < 2;
     }
 
-    /** An open file shows that an earlier process found Traefik to need it. */
+    /**
+     * Returns true if all users may read the file, which shows that an earlier process found that Traefik needs this.
+     */
     private static boolean isOpen(Path file) throws IOException {
         return Files.exists(file) && Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     }
 
-    /** Writes a file for those who may read the rendered one; unless it is open, for its owner and group alone. */
+    /**
+     * Writes a file with the group and permissions of the rendered file. Other users get no access unless {@code open}
+     * is true.
+     */
     static void write(Path file, Path rendered, String text, boolean open) throws IOException {
         try (AtomicFile.Pending pending = AtomicFile.prepare(file, text.getBytes(StandardCharsets.UTF_8))) {
             Set<PosixFilePermission> mode = new HashSet<>(PosixFilePermissions.fromString("rw-r--r--"));

@@ -31,11 +31,12 @@ final class ApiRouterFile {
     private ApiRouterFile() {}
 
     /**
-     * The text.
+     * Returns the text of the file.
      *
      * @param sources this machine's addresses
-     * @param entryPoints at which the router listens besides the default ones
-     * @param unlogged whether it says that it is in no access log; Traefik before 3.3 drops all files for that key
+     * @param entryPoints the entry points at which the router listens besides the default ones
+     * @param unlogged true to keep the router out of the access log; Traefik before 3.3 drops all files if it meets
+     *     that key
      */
     static String text(ApiKey key, List<InetAddress> sources, List<String> entryPoints, boolean unlogged) {
         String more = unlogged ? "observability: {accessLogs: false}, " : "";

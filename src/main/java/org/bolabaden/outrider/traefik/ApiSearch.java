@@ -15,8 +15,9 @@ import org.bolabaden.outrider.registry.MachineAddresses;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * Finds Traefik's API and reads it. An address in the settings is the only one that is asked. Without one, the address of the metrics is
- * tried, and for discovery also Traefik's usual port and Outrider's own router. What answered last is asked first. Not thread-safe.
+ * Finds Traefik's API and reads it. An address in the settings is the only one that is asked. Without one, the address
+ * of the metrics is tried, and for discovery also Traefik's usual port and Outrider's own router. The address that
+ * answered last is asked first. Not thread-safe.
  */
 final class ApiSearch {
     // Where Traefik answers with `api: {insecure: true}` and nothing else.
@@ -27,7 +28,7 @@ final class ApiSearch {
     private List<URI> searched = List.of();
     private boolean triedOwn;
 
-    /** Reads what is wanted from an API. */
+    /** Reads a result from Traefik's API. */
     interface Reading<T> {
         T of(TraefikApi api) throws IOException;
     }

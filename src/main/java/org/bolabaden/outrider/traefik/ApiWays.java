@@ -20,11 +20,12 @@ import org.bolabaden.outrider.traefik.ApiConnection.Way;
 record ApiWays(List<InetAddress> addresses, List<Way> direct) {
     private static final int HTTPS = 443;
     private static final int HTTP = 80;
-    // Each costs a refused request, which a ban list may count.
+    // Each source address that is tried costs a refused request, which a ban list may count.
     private static final int MOST_SOURCES = 6;
 
     /**
-     * The other entry point's port is known only if the edge is at 443: then it is 80.
+     * Lists the ways to Traefik's entry points. A second entry point is assumed only if the edge is at port 443: then
+     * it is at 80.
      *
      * @param edge where visitors reach Traefik
      */
@@ -43,7 +44,9 @@ record ApiWays(List<InetAddress> addresses, List<Way> direct) {
                         .toList());
     }
 
-    /** The same entry point from this machine's other addresses, one of which an address list may let in. */
+    /**
+     * Returns the ways to an entry point from this machine's other addresses, one of which an address list may let in.
+     */
     List<Way> fromOtherSources(Way way) {
         InetAddress target = way.entryPoint().getAddress();
         return addresses.stream()

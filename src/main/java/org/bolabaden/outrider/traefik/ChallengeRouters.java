@@ -15,13 +15,16 @@ import org.bolabaden.outrider.render.Quoting;
  * it does without these routers.
  */
 public final class ChallengeRouters {
-    /** Where an authority asks. */
+    /** The path at which a certificate authority fetches an HTTP-01 challenge. */
     public static final String PATH = "/.well-known/acme-challenge/";
-    /** Marks Outrider's own questions, which are not sent to it again. */
+    /** The header that marks Outrider's own challenge requests, so that Traefik does not send them back to Outrider. */
     public static final String HEADER = "X-Outrider-Challenge";
-    /** The value of that header which leads to Traefik's own challenges; any other leads to whichever router has the host. */
+    /**
+     * The value of {@link #HEADER} that leads to Traefik's own challenges. Any other value leads to the router that has
+     * the host.
+     */
     public static final String OF_TRAEFIK = "traefik";
-    /** Where Traefik asks whether Outrider is there. */
+    /** The path at which Traefik checks Outrider's health. */
     public static final String PING = "/ping";
 
     private static final RouterFile FILE = new RouterFile("outrider-acme.yaml");
@@ -29,11 +32,11 @@ public final class ChallengeRouters {
     private ChallengeRouters() {}
 
     /**
-     * Has them in Traefik's directory.
+     * Writes the challenge routers into Traefik's directory.
      *
-     * @param entryPoints at which Traefik answers challenges
-     * @param relay where Outrider does
-     * @param oldRules whether it reads rules as Traefik 2 did
+     * @param entryPoints the entry points at which Traefik answers challenges
+     * @param relay the address at which Outrider answers challenges
+     * @param oldRules true if Traefik reads rules in the syntax of Traefik 2
      * @throws IOException when the file cannot be written
      */
     public static void write(
@@ -43,9 +46,9 @@ public final class ChallengeRouters {
     }
 
     /**
-     * Takes them away, if they are there.
+     * Removes the file with the challenge routers, if it exists.
      *
-     * @throws IOException when the file stays
+     * @throws IOException when the file cannot be removed
      */
     public static void remove(List<NodeSettings.Template> templates) throws IOException {
         FILE.remove(templates);

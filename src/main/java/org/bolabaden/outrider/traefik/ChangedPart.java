@@ -12,23 +12,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Of a file that the built-in template made, the part in which it can be worse than an earlier one: the services that differ, and
- * what all of them share. Reading the whole of the largest one takes seconds and a gigabyte of garbage. Pure.
+ * Extracts the part of a rendered Traefik file that has to be checked again: the services that differ from an earlier
+ * version, and the definitions that all services share. Reading the whole of the largest file takes seconds and makes a
+ * gigabyte of garbage. Pure.
  *
- * <p>There each definition begins at four spaces, is named after its service up to the first colon, and refers to definitions of
- * that service or to shared ones, which are those whose owner has nothing under {@code services}.
+ * <p>The file must come from the built-in template. There each definition is indented by four spaces and is named after
+ * its service up to the first colon. It refers only to definitions of that service or to shared ones, which are those
+ * whose owner has nothing under {@code services}.
  */
 final class ChangedPart {
     private static final String INDENT = "    ";
-    // Each is searched for in all of the file.
+    // Limits the removed definitions, because the whole file is searched for the name of each.
     private static final int MOST_REMOVED = 50;
 
     private ChangedPart() {}
 
     /**
-     * A definition, or with an empty name a line above the definitions.
+     * A definition, or a section heading if the name is empty.
      *
-     * @param section the last such line before it
+     * @param section the last section heading before this piece
      */
     private record Piece(String section, String name, String text) {
         String owner() {
@@ -37,7 +39,10 @@ final class ChangedPart {
         }
     }
 
-    /** That part, as a file; empty: something is gone that the rest may refer to. */
+    /**
+     * Returns the changed part as a file of its own; empty if a definition was removed that the rest of the file may
+     * refer to.
+     */
     static Optional<String> of(String before, String after) {
         List<Piece> pieces = pieces(after);
         Map<String, List<Piece>> old = byOwner(pieces(before));
@@ -59,7 +64,10 @@ final class ChangedPart {
         return missed ? Optional.empty() : Optional.of(parts.getOrDefault(true, ""));
     }
 
-    /** The text of the owners that are wanted, and that of the others. A section that is empty is a fault, so each keeps its first. */
+    /**
+     * Splits the text into that of the wanted owners and that of the others. An empty section is a fault, so the first
+     * owner of each section counts as wanted.
+     */
     private static Map<Boolean, String> parts(List<Piece> pieces, Predicate<String> wanted) {
         Set<String> first = new HashSet<>();
         for (int at = 1; at < pieces.size(); at++) {

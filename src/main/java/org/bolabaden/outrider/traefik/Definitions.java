@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.traefik.Value.Table;
 
-/** Everything that has a name in the files of one provider; of one name the first counts, as it does for Traefik. */
+/**
+ * The named routers, services and other elements in the files of one provider. If a name occurs twice, the first
+ * definition counts, as in Traefik.
+ */
 final class Definitions {
     private static final Set<String> INTERNAL_SERVICES = Set.of(
             "noop@internal",
@@ -24,16 +27,16 @@ final class Definitions {
     private final Set<String> tolerated;
 
     /**
-     * Collects them.
+     * Collects the definitions of the files.
      *
-     * @param complete whether there is no further file that may define more and cannot be read
+     * @param complete false if an unreadable file may define more
      */
     Definitions(List<ProvidedFile> files, boolean complete) {
         this(files, complete, Set.of());
     }
 
     /**
-     * Collects them.
+     * Collects the definitions of the files.
      *
      * @param tolerated middlewares and TLS options that may be missing
      */
@@ -51,15 +54,15 @@ final class Definitions {
         }
     }
 
-    /** Where something is defined, and as what. */
+    /** The file, line and content of one definition. */
     record Definition(ProvidedFile file, int line, Table table) {}
 
-    /** What a reference means, if it is in these files: {@code name} or {@code name@file}. */
+    /** Finds the definition that a reference ({@code name} or {@code name@file}) names, if these files have it. */
     Optional<Definition> find(Kind kind, String reference) {
         return Optional.ofNullable(names(kind).get(localName(reference)));
     }
 
-    /** Whether there is, or may be, what a reference means. */
+    /** Returns true if the element that a reference names exists, or may exist where Outrider cannot see it. */
     boolean exists(Kind kind, String reference) {
         if (reference.endsWith("@internal")) {
             return kind != Kind.HTTP_SERVICE || INTERNAL_SERVICES.contains(reference);
@@ -71,12 +74,12 @@ final class Definitions {
                 || names(kind).containsKey(localName(reference));
     }
 
-    /** The name of one of these files without its provider. */
+    /** Returns the reference without the suffix {@code @file}. */
     static String localName(String reference) {
         return reference.endsWith("@file") ? reference.substring(0, reference.length() - "@file".length()) : reference;
     }
 
-    /** Whether it belongs to another provider, which we cannot see. */
+    /** Returns true if the reference names an element of another provider, which this check cannot see. */
     static boolean isForeign(String reference) {
         return reference.indexOf('@') >= 0 && !reference.endsWith("@file");
     }

@@ -16,16 +16,17 @@ import org.bolabaden.outrider.render.Proxy;
 import org.bolabaden.outrider.render.Renderer;
 
 /**
- * Judges files for Traefik's file provider, since Traefik has no command that does: one file that it cannot read makes it
- * drop every router of every file beside it.
+ * Checks files for Traefik's file provider, since Traefik has no command that does. One file that Traefik cannot read
+ * makes it drop every router of every file beside it.
  *
- * <p>A candidate is read together with the other YAML files of its output's directory, and those below it, as Traefik
- * reads them. It must be YAML of the shape that the running Traefik knows ({@link DynamicShapes}); what it refers to must be
- * there, in it or beside it; no name of a router or a service may be in two files, because Traefik takes one of the two;
- * and rules, URLs and regular expressions must be such. A file beside it that cannot be judged (TOML, Go templates) is no
- * fault of the candidate: what it may define counts as being there.
+ * <p>A candidate is read together with the other YAML files in and below its output's directory, as Traefik reads them.
+ * It must be YAML of the shape that the running Traefik knows ({@link DynamicShapes}). Every element that it refers to
+ * must be defined, in it or beside it. No name of a router or a service may be in two files, because Traefik takes only
+ * one of the two. Rules, URLs and regular expressions must be valid. A neighbouring file that cannot be checked (TOML,
+ * Go templates) is no fault of the candidate: any name counts as defined in it.
  *
- * <p>The user's own templates that have a {@code validate} command are left to that; what they define counts for the others.
+ * <p>The user's own templates that have a {@code validate} command are left to that command; their definitions count
+ * for the other files.
  */
 public final class DynamicConfigurationCheck implements OutputCheck {
     private static final Set<Kind> UNIQUE = Set.of(
@@ -37,22 +38,22 @@ public final class DynamicConfigurationCheck implements OutputCheck {
     private final Supplier<Set<String>> named;
     private volatile Optional<Passed> passed = Optional.empty();
 
-    /** A text of the built-in template in which nothing was found, and all else that this hung on. */
+    /** A text of the built-in template that passed the check, and the other inputs on which that result depended. */
     private record Passed(String text, Surroundings surroundings) {}
 
     private record Surroundings(Path output, TraefikDialect dialect, Set<String> named, ProviderDirectory siblings) {}
 
-    /** Judges for a Traefik of which nothing is known. */
+    /** Creates a check for a Traefik of unknown version. */
     public DynamicConfigurationCheck() {
         this(() -> TraefikDialect.USUAL, Set::of);
     }
 
     /**
-     * Judges for that Traefik.
+     * Creates a check for the running Traefik.
      *
-     * @param dialect how it reads files now
-     * @param named middlewares that the configuration names: where one is missing Traefik leaves out that router alone, and
-     *     that is told elsewhere
+     * @param dialect how that Traefik reads files now
+     * @param named middlewares that the configuration names. If one is missing, Traefik leaves out only that router,
+     *     which is reported elsewhere
      */
     public DynamicConfigurationCheck(Supplier<TraefikDialect> dialect, Supplier<Set<String>> named) {
         this.dialect = dialect;
@@ -69,7 +70,10 @@ public final class DynamicConfigurationCheck implements OutputCheck {
                 : ofAll(ours);
     }
 
-    /** What has passed before is not read again, unless there is something to tell: that is told of the whole. */
+    /**
+     * Checks only the part that changed since the last text that passed. If that part has a problem, the whole file is
+     * checked and reported.
+     */
     private List<String> ofBuiltIn(Candidate candidate) {
         Path output = place(candidate);
         Surroundings now = new Surroundings(
@@ -96,14 +100,14 @@ public final class DynamicConfigurationCheck implements OutputCheck {
             ProvidedFile.read(output, candidate.text(), own).ifPresent(readable::add);
         }
         boolean allRead = readable.size() == ours.size();
-        TraefikDialect today = dialect.get();
+        TraefikDialect currentDialect = dialect.get();
         for (ProvidedFile file : readable) {
             FileFindings own = findings.getOrDefault(file.path(), new FileFindings(file.path()));
-            ShapeCheck.check(file.root(), today.version(), own);
-            // What the keys of a misshapen file mean is guesswork.
+            ShapeCheck.check(file.root(), currentDialect.version(), own);
+            // The meaning of a file is checked only if its shape is right; otherwise it would be guesswork.
             if (own.lines().isEmpty()) {
                 ProviderDirectory siblings = ProviderDirectory.of(file.path(), readable, findings.keySet());
-                judge(file, siblings, allRead && siblings.complete(), today, own);
+                judge(file, siblings, allRead && siblings.complete(), currentDialect, own);
             }
         }
         ours.stream()

@@ -43,12 +43,15 @@ record Entrances(Optional<String> options, List<String> unknownKeys, Set<String>
                         : List.of());
     }
 
-    /** The same with the options that the entry point had when Traefik last answered. */
+    /** Returns a copy with the TLS options that the entry point had when Traefik last answered. */
     Entrances remembering(Optional<String> before) {
         return new Entrances(before, unknownKeys, harmless, names);
     }
 
-    /** Returns true if a router has to name these options to demand a client certificate, or what else they may demand. */
+    /**
+     * Returns true if these TLS options may demand a client certificate or something unknown, so that a router has to
+     * name them.
+     */
     boolean mayDemandCertificate(String name) {
         return !name.equals(TlsOptions.DEFAULT) && !harmless.contains(Element.qualified(name, FileAdapter.PROVIDER));
     }

@@ -19,9 +19,9 @@ final class EntryPointRefusal {
     private EntryPointRefusal() {}
 
     /**
-     * Cause and remedy.
+     * Returns a message with the cause of the refusal and its remedy.
      *
-     * @param earlier what the API showed last; may be empty
+     * @param earlier the configuration that the API showed last; may be empty
      */
     static String explain(int status, TraefikConfig earlier, TraefikConfig files) {
         List<String> known = earlier.entryPoints().values().stream()

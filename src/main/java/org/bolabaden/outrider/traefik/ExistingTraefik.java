@@ -37,7 +37,7 @@ record ExistingTraefik(
         middlewares = Map.copyOf(middlewares);
     }
 
-    /** What the API showed, and what the files define besides. */
+    /** Combines the configuration that the API showed with the further definitions in the user's files. */
     static ExistingTraefik of(TraefikSnapshot snapshot, NodeSettings.Traefik settings) {
         ExistingTraefik files = of(snapshot.files(), Optional.empty(), settings, false);
         return snapshot.running()
@@ -67,7 +67,9 @@ record ExistingTraefik(
                 entrances);
     }
 
-    /** Both together. Of two elements with one name the other's counts, and so do its entry points. */
+    /**
+     * Merges two views of Traefik. The other view wins where two elements have one name, and supplies the entry points.
+     */
     private ExistingTraefik with(ExistingTraefik other) {
         Map<String, ForeignRouter> both = new LinkedHashMap<>();
         routers.forEach(router -> both.put(router.name(), router));

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.observe.PrintableText;
 
-/** What is wrong with one file, as lines for people. */
+/** Collects the problems of one file as lines for the user. */
 final class FileFindings {
-    // A file that is wrong throughout is not shown throughout.
+    // Limits the report of a file that is wrong throughout.
     private static final int MOST = 50;
     private static final int LONGEST = 600;
 

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.traefik.model.Rule;
  *
  * @param name with its provider, {@code app@docker}
  * @param text its rule as written
- * @param rule the same, parsed or guessed
+ * @param rule its rule, parsed or guessed
  * @param middlewares full names of those that its requests may pass, except those that Outrider's routers pass too
  * @param ownTls true if it has TLS options, which Traefik drops when a second router for the host has others
  * @param priority the router with the higher one takes a request
@@ -45,22 +45,25 @@ record ForeignRouter(
         return rule.reachOfAnyHost() != Reach.NOTHING;
     }
 
-    /** Returns true if it takes all requests for all hosts. */
+    /** Returns true if the router takes all requests for all hosts. */
     boolean isCatchAll() {
         return rule.reachOfAnyHost() == Reach.ALL;
     }
 
-    /** Returns true if the user has it for hosts that no other router takes: all hosts at any priority, or a pattern's hosts at the end. */
+    /**
+     * Returns true if this is the user's router for hosts that no other router takes: it takes all hosts at any
+     * priority, or a pattern's hosts at the lowest priority.
+     */
     boolean takesWhatIsLeft() {
         return !isGuessed() && CatchAlls.isOne(rule, priority <= RouterPlanner.LAST);
     }
 
-    /** Returns true if it stands for a part of a file that could not be read. */
+    /** Returns true if the router stands for a part of a file that could not be read. */
     boolean isGuessed() {
         return middlewares.contains(FileAdapter.UNSEEN);
     }
 
-    /** The keys that Outrider does not know on its requests' way, each with the element that has it. */
+    /** Returns the unknown keys in the elements that this router's requests pass, each with the name of its element. */
     List<String> unknownKeys() {
         return middlewares.stream()
                 .filter(name -> name.startsWith(UNKNOWN_KEY))
@@ -68,12 +71,12 @@ record ForeignRouter(
                 .toList();
     }
 
-    /** How messages call it. */
+    /** Returns the router's name as messages show it. */
     String shown() {
         return "your router '" + name + "'";
     }
 
-    /** The same router after it has gone. */
+    /** Returns a copy of the router that is marked as gone. */
     ForeignRouter away() {
         return new ForeignRouter(name, text, rule, middlewares, ownTls, priority, false);
     }

@@ -45,7 +45,10 @@ final class ForeignRouters {
         return new ForeignRouters(config, settings).all();
     }
 
-    /** Where Outrider's routers serve: at the entry point that the settings name, or else at the default ones. */
+    /**
+     * Returns the entry points at which Outrider's routers serve: the one that the settings name, or else the default
+     * ones.
+     */
     private static List<EntryPoint> entryPointsOfOurs(TraefikConfig config, NodeSettings.Traefik settings) {
         boolean marked = config.entryPoints().values().stream().anyMatch(EntryPoint::asDefault);
         Optional<String> named = settings.httpsEntryPoint().or(settings::httpEntryPoint);
@@ -79,7 +82,7 @@ final class ForeignRouters {
         return List.copyOf(routers.values());
     }
 
-    /** The first routers of a passage as one. */
+    /** Flattens the first {@code depth} routers of a passage into one router. */
     private ForeignRouter upTo(int depth, Passage passage) {
         List<Router> routers = passage.routers().subList(0, depth);
         List<String> names = routers.stream().map(Router::name).toList();

@@ -12,21 +12,22 @@ import org.bolabaden.outrider.render.Quoting;
 /**
  * The routers by which nodes prove their ways to each other, in a file of their own beside the rendered one.
  *
- * <p>They are TCP routers, because a login or an address list at the entry point would answer before any HTTP router. A connection that
- * {@code :hop:proof} takes is closed without a word, and one that it does not take gets Traefik's answer of TLS. Each server name asks one
- * question. No name leads to an application, and HAProxy takes the greeting of TLS that {@code :hop:listener} hands it for a bad request.
+ * <p>They are TCP routers, because a login or an address list at the entry point would answer before any HTTP router. A
+ * connection that {@code :hop:proof} takes is closed without an answer, and one that it does not take gets Traefik's
+ * TLS answer. Each server name asks one question. No name leads to an application, and HAProxy takes the TLS
+ * ClientHello that {@code :hop:listener} hands it for a bad request.
  */
 public final class HopRouters {
-    /** Is closed at the entry points for visitors, and at no other. */
+    /** The server name whose connections Traefik closes at the entry points for visitors, and at no other. */
     public static final String DOOR = "door.outrider.invalid";
 
-    /** Is closed where Traefik sees the address of a node. */
+    /** The server name whose connections Traefik closes if it sees them come from the address of a node. */
     public static final String NODE = "node.outrider.invalid";
 
-    /** Is closed where Traefik sees {@link #MADE_UP}. */
+    /** The server name whose connections Traefik closes if it sees them come from {@link #MADE_UP}. */
     public static final String SOURCE = "source.outrider.invalid";
 
-    /** Is handed to this node's HAProxy. */
+    /** The server name whose connections Traefik hands to this node's HAProxy. */
     public static final String LISTENER = "listener.outrider.invalid";
 
     /** An address that no machine has (RFC 5737). */
@@ -36,17 +37,17 @@ public final class HopRouters {
 
     private HopRouters() {}
 
-    /** Whether Outrider writes files for a Traefik, so that these routers can be among them. */
+    /** Returns true if Outrider writes files for a Traefik, so that the hop routers can be written beside them. */
     public static boolean canBeWritten(List<NodeSettings.Template> templates) {
         return !ProviderFiles.rendered(templates).isEmpty();
     }
 
     /**
-     * Has them in Traefik's directory.
+     * Writes the hop routers into Traefik's directory.
      *
-     * @param entryPoints those for visitors
+     * @param entryPoints the entry points for visitors
      * @param nodes the addresses of all nodes
-     * @param listener where HAProxy listens for the PROXY hop; empty: nowhere
+     * @param listener where HAProxy listens for the PROXY hop; empty if it does not
      * @throws IOException when the file cannot be written
      */
     public static void write(
@@ -59,9 +60,9 @@ public final class HopRouters {
     }
 
     /**
-     * Takes them away, if they are there.
+     * Removes the file with the hop routers, if it exists.
      *
-     * @throws IOException when the file stays
+     * @throws IOException when the file cannot be removed
      */
     public static void remove(List<NodeSettings.Template> templates) throws IOException {
         FILE.remove(templates);

@@ -12,7 +12,10 @@ import org.bolabaden.outrider.traefik.Value.Table;
 import org.bolabaden.outrider.traefik.model.Protocol;
 import org.bolabaden.outrider.traefik.model.Rule;
 
-/** What the http section means: rules, references, URLs. What is wrong here takes a router out, or serves nobody. */
+/**
+ * Checks the rules, references and URLs in a file's {@code http} section. A fault there disables a router or makes its
+ * requests fail.
+ */
 final class HttpCheck {
     private static final List<String> STRATEGIES = List.of("wrr", "p2c", "hrw", "leasttime");
     private static final List<String> FIRST_STRATEGIES = STRATEGIES.subList(0, 2);
@@ -43,12 +46,12 @@ final class HttpCheck {
         each(file, Kind.HTTP_MIDDLEWARE, new MiddlewareCheck(check.references, findings)::check);
     }
 
-    /** What is done with one that has a name. */
+    /** Checks one named definition. */
     interface Check {
         void check(String name, int line, Table table);
     }
 
-    /** Goes through those of a kind; one without any key counts as an empty mapping. */
+    /** Checks each definition of a kind. A definition without any key counts as an empty mapping. */
     static void each(ProvidedFile file, Kind kind, Check check) {
         file.defined(kind).forEach((name, entry) -> check.check(name, entry.line(), tableOf(entry)));
     }
@@ -109,7 +112,7 @@ final class HttpCheck {
 
     private void loadBalancer(String what, int line, Table balancer) {
         List<Table> servers = balancer.tables("servers");
-        if (servers.isEmpty() && !isOfNobody(balancer)) {
+        if (servers.isEmpty() && !isHostWithoutContainer(balancer)) {
             findings.add(line, what + " has no servers");
         }
         for (Table server : servers) {
@@ -126,8 +129,11 @@ final class HttpCheck {
         references.one(what, balancer, "serversTransport", Kind.HTTP_TRANSPORT);
     }
 
-    /** A name that labels gave, and no container has now: visitors get 503. Of any other service an empty list is a mistake. */
-    private static boolean isOfNobody(Table balancer) {
+    /**
+     * Returns true for the service of a host that labels once named and no container has now: visitors get 503. In any
+     * other service an empty list of servers is a mistake.
+     */
+    private static boolean isHostWithoutContainer(Table balancer) {
         return balancer.get("servers").isPresent()
                 && balancer.list("servers").isEmpty()
                 && balancer.scalar("serversTransport")
@@ -142,7 +148,7 @@ final class HttpCheck {
                 return;
             }
         } catch (URISyntaxException wrong) {
-            // Told below, in the same words.
+            // A URL that cannot be parsed is reported below, like any other wrong URL.
         }
         findings.add(url.line(), what + ": url is " + url.shown() + ", expected a URL such as http://10.8.0.1:8080");
     }

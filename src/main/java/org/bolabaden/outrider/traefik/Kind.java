@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.traefik;
 
-/** What has a name in the dynamic configuration. */
+/** The kinds of named elements in Traefik's dynamic configuration. */
 enum Kind {
     HTTP_ROUTER("http", "routers", "router"),
     HTTP_SERVICE("http", "services", "service"),
@@ -24,17 +24,17 @@ enum Kind {
         this.noun = noun;
     }
 
-    /** The key at the top of the file. */
+    /** The top-level key of the file under which this kind stands, such as {@code http}. */
     String section() {
         return section;
     }
 
-    /** The key below it. */
+    /** The key of this kind within its section, such as {@code routers}. */
     String key() {
         return key;
     }
 
-    /** The word for one of them. */
+    /** The noun that messages use for an element of this kind. */
     String noun() {
         return noun;
     }

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.traefik.Value.Scalar;
 import org.bolabaden.outrider.traefik.Value.Table;
 import org.bolabaden.outrider.traefik.model.GoRegex;
 
-/** What an HTTP middleware means. */
+/** Checks the references and values of an HTTP middleware. */
 record MiddlewareCheck(References references, FileFindings findings) {
     private static final Map<String, List<String>> REGEXES = Map.of(
             "redirectRegex", List.of("regex"),
@@ -26,7 +26,7 @@ record MiddlewareCheck(References references, FileFindings findings) {
         REGEXES.forEach((kind, keys) -> middleware
                 .table(kind)
                 .ifPresent(table -> keys.forEach(key -> {
-                    // As it stands: a comma in it does not part two of them.
+                    // A single value is one regular expression: it is not split at commas.
                     table.scalar(key)
                             .ifPresentOrElse(
                                     regex -> regex(what, regex),

@@ -21,16 +21,16 @@ public final class OrderRouters {
     private OrderRouters() {}
 
     /**
-     * Has them in Traefik's directory.
+     * Writes the routers for the ordered names into Traefik's directory.
      *
      * @param names valid host names
-     * @param listener where Outrider answers
+     * @param listener where Outrider answers challenges
      */
     public static void write(NodeSettings settings, Collection<String> names, Endpoint listener) throws IOException {
         FILE.write(settings.templates(), text(settings.traefik(), names, listener));
     }
 
-    /** Takes them away, if they are there. */
+    /** Removes the file with the order routers, if it exists. */
     public static void remove(NodeSettings settings) throws IOException {
         FILE.remove(settings.templates());
     }

@@ -113,7 +113,10 @@ final class OwnWayToApi {
         }
     }
 
-    /** The most telling of the failures. Another program may have port 80, so only the first entry point shows that Traefik runs. */
+    /**
+     * Returns the most telling of the failures. Another program may have port 80, so only the first entry point shows
+     * that Traefik runs.
+     */
     private IOException judge(List<IOException> failures, ApiWays ways, IntFunction<String> refused) {
         List<Integer> statuses =
                 failures.stream().flatMap(failure -> status(failure).stream()).toList();

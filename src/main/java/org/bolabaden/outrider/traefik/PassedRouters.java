@@ -33,21 +33,21 @@ public record PassedRouters(
     private static final int PROOF_PRIORITY = 1_000_000;
 
     /**
-     * A TCP router that leaves TLS alone.
+     * A TCP router that passes TLS through.
      *
-     * @param owner gets the connections, with the visitor's address; empty: they are closed
+     * @param owner the node that gets the connections, with the visitor's address; empty if they are closed
      */
     public record Tcp(String name, String rule, int priority, String entryPoint, Optional<Endpoint> owner) {}
 
     /** An HTTP router that answers 421, upon which a browser opens a connection of its own for that host. */
     public record Misdirected(String name, String host, int priority, String entryPoint) {}
 
-    /** The server name that is closed at the entry point with that port, and at no other. */
+    /** Returns the server name whose connections Traefik closes at the entry point with that port, and at no other. */
     public static String door(int port) {
         return "port-" + port + ".outrider.invalid";
     }
 
-    /** Has that text in Traefik's directory; with none, the file is removed. */
+    /** Writes the text into Traefik's directory, or removes the file if there is no text. */
     public static void keep(List<NodeSettings.Template> templates, Optional<String> text) throws IOException {
         if (text.isPresent()) {
             FILE.write(templates, text.get());
@@ -56,7 +56,7 @@ public record PassedRouters(
         }
     }
 
-    /** Whether the file in Traefik's directory leads to another node. */
+    /** Returns true if the file in Traefik's directory passes connections to another node. */
     public static boolean passesOn(List<NodeSettings.Template> templates) throws IOException {
         for (Path rendered : ProviderFiles.rendered(templates)) {
             Path file = rendered.resolveSibling(NAME);
@@ -67,7 +67,7 @@ public record PassedRouters(
         return false;
     }
 
-    /** The mark of the file that Traefik has loaded; empty: it has none. */
+    /** Returns the mark of the file that Traefik has loaded; empty if it has loaded none. */
     public static OptionalLong mark(TraefikApi api) throws IOException {
         return api.entries("tcp/services", api.pages("tcp/services", CLOSED)).stream()
                 .map(service -> service.path("name").asText())
@@ -133,7 +133,7 @@ public record PassedRouters(
                 .formatted(serviceName(owner), owner);
     }
 
-    /** An address list that no visitor is in gives the status. */
+    /** Returns the HTTP section. Its status 421 comes from an address list that matches no visitor. */
     private String http() {
         return misdirected.isEmpty()
                 ? ""

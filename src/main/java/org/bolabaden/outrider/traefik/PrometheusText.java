@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** Reads Prometheus' text format 0.0.4, as far as counters need it. Pure. */
 final class PrometheusText {
-    // A time behind the value is left out.
+    // A timestamp after the sample's value is ignored.
     private static final Pattern SAMPLE = Pattern.compile("([^{ ]+)(?:\\{(.*)})?\\s*(\\S+).*");
     private static final Pattern LABEL = Pattern.compile("([^\\s,=\"]+)\\s*=\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\"");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(.)");
@@ -19,10 +19,10 @@ final class PrometheusText {
     private PrometheusText() {}
 
     /**
-     * One sample.
+     * One sample of a metric.
      *
-     * @param name the metric's
-     * @param labels by name
+     * @param name the metric's name
+     * @param labels the labels' values by name
      * @param value may be NaN or infinite
      */
     record Sample(String name, Map<String, String> labels, double value) {
@@ -35,14 +35,17 @@ final class PrometheusText {
         }
     }
 
-    /** Hands over each sample of these metrics; comments, other metrics and lines that cannot be read are left out. */
+    /**
+     * Passes each sample of the named metrics to the consumer. Comments, other metrics and unreadable lines are
+     * skipped.
+     */
     static void read(String text, Set<String> names, Consumer<Sample> to) {
         int line = 0;
         while (line < text.length()) {
             int end = text.indexOf('\n', line);
             int stop = end < 0 ? text.length() : end;
             for (String name : names) {
-                // Most lines are of other metrics.
+                // The prefix is compared before parsing, because most lines belong to other metrics.
                 if (text.startsWith(name, line)) {
                     sample(text.substring(line, stop))
                             .filter(sample -> sample.name().equals(name))

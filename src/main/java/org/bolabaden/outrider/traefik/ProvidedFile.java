@@ -6,12 +6,12 @@ import java.util.Optional;
 import org.bolabaden.outrider.traefik.Value.Entry;
 import org.bolabaden.outrider.traefik.Value.Table;
 
-/** One file of the provider. */
+/** One parsed file of Traefik's file provider. */
 record ProvidedFile(Path path, Table root) {
-    // Go's templates, through which Traefik runs its files before it reads them as YAML.
+    // Begins an action of Go's templates, through which Traefik runs its files before it reads them as YAML.
     private static final String TEMPLATED = "{{";
 
-    /** Reads a text; empty when it cannot be read or judged, which was told. */
+    /** Parses a file's text. If it cannot be read or checked, adds the reason to the findings and returns empty. */
     static Optional<ProvidedFile> read(Path path, String text, FileFindings findings) {
         int templated = text.indexOf(TEMPLATED);
         if (templated >= 0) {
@@ -34,7 +34,7 @@ record ProvidedFile(Path path, Table root) {
         return text.contains(TEMPLATED);
     }
 
-    /** Those of a kind that the file defines, by name. */
+    /** Returns the file's definitions of one kind, by name. */
     Map<String, Entry> defined(Kind kind) {
         return root.table(kind.section())
                 .flatMap(section -> section.table(kind.key()))

@@ -13,13 +13,14 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.CertificatePlaces;
 
 /**
- * What Traefik reads beside one file.
+ * The other files that Traefik reads beside one file.
  *
- * @param files those that could be read, with what shall be written instead of what is there
- * @param complete whether there is nothing else that may define something
+ * @param files the readable files; for an output that is about to be written, its new content
+ * @param complete false if an unreadable file may define more
  */
 record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
-    // Traefik goes down without end; a directory of configurations does not.
+    // Traefik descends into subdirectories without a limit, but no real directory of configurations is deeper than
+    // this.
     static final int DEEPEST = 8;
 
     ProviderDirectory {
@@ -27,10 +28,10 @@ record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
     }
 
     /**
-     * Looks around.
+     * Reads the other files in and below a file's directory.
      *
-     * @param candidates which of the outputs shall be written, this file among them
-     * @param outputs what is going to be replaced and counts no longer
+     * @param candidates the new content of the outputs that are about to be written, this file among them
+     * @param outputs the files that are about to be replaced, whose present content is ignored
      */
     static ProviderDirectory of(Path file, List<ProvidedFile> candidates, Set<Path> outputs) {
         Path directory = Optional.ofNullable(file.getParent()).orElse(file);
@@ -40,7 +41,7 @@ record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
         boolean complete = true;
         try {
             for (Path path : files(directory)) {
-                // The file with the keys defines nothing that another file can refer to.
+                // The file with the certificates' keys defines nothing that another file can refer to.
                 if (!outputs.contains(path) && !path.endsWith(CertificatePlaces.TRAEFIK_FILE)) {
                     complete &= add(path, files);
                 }
@@ -51,7 +52,7 @@ record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
         return new ProviderDirectory(files, complete);
     }
 
-    /** The files that Traefik reads there, sorted. */
+    /** Returns the files that Traefik reads in a directory, sorted. */
     private static List<Path> files(Path directory) throws IOException {
         try (Stream<Path> paths = Files.exists(directory) ? Files.walk(directory, DEEPEST) : Stream.empty()) {
             return paths.filter(ProviderDirectory::isProvided)

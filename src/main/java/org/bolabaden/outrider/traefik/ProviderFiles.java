@@ -34,7 +34,7 @@ final class ProviderFiles {
     private Map<Path, Optional<String>> texts = Map.of();
     private TraefikConfig config = TraefikConfig.EMPTY;
 
-    /** What the files define now. They are parsed again only if one has changed. */
+    /** Returns the configuration that the user's files define now. They are parsed again only if one has changed. */
     TraefikConfig read(List<Template> templates) {
         Map<Path, Optional<String>> now = new LinkedHashMap<>();
         ofOthers(templates).forEach(file -> now.put(file, text(file)));
@@ -52,7 +52,7 @@ final class ProviderFiles {
                 .orElseGet(() -> FileAdapter.unopened(file.toString()));
     }
 
-    /** Empty if the file cannot be opened. */
+    /** Returns the file's text; empty if the file cannot be opened. */
     private static Optional<String> text(Path file) {
         try {
             return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
@@ -72,7 +72,7 @@ final class ProviderFiles {
                 .toList();
     }
 
-    /** The files beside them that Outrider did not write. */
+    /** Returns the files beside the rendered ones that Outrider did not write. */
     static List<Path> ofOthers(List<Template> templates) {
         List<Path> ours = rendered(templates);
         return ours.stream()

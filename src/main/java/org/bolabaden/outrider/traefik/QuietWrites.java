@@ -5,13 +5,14 @@ import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * Has new files for Traefik written where it does not watch. It reads its whole directory for each thing that happens in it, and then
- * rests for its providersThrottleDuration: a file that is made, written and renamed there is live that much later.
+ * Makes Outrider prepare new files for Traefik outside the directory that Traefik watches. Traefik reads its whole
+ * directory at each event in it, and then waits for its {@code providersThrottleDuration}. A file that is created,
+ * written and renamed there would be live that much later.
  */
 public final class QuietWrites {
     private QuietWrites() {}
 
-    /** From now on, if the directory lets us. */
+    /** Prepares the rendered files outside Traefik's directory from now on, if the directory allows it. */
     public static void prepare(List<NodeSettings.Template> templates) {
         ProviderFiles.rendered(templates).forEach(AtomicFile::prepareAside);
     }

@@ -3,14 +3,14 @@ package org.bolabaden.outrider.traefik;
 import org.bolabaden.outrider.traefik.Value.Scalar;
 import org.bolabaden.outrider.traefik.Value.Table;
 
-/** Tells about names that mean nothing. */
+/** Reports references to elements that are not defined. */
 record References(Definitions definitions, FileFindings findings) {
-    /** The name that a key may have. */
+    /** Checks the reference in a key, if the key is set. */
     void one(String what, Table table, String key, Kind kind) {
         table.scalar(key).filter(name -> !name.text().isEmpty()).ifPresent(name -> resolve(what, name, kind));
     }
 
-    /** The names in a key's list. */
+    /** Checks each reference in a key's list. */
     void all(String what, Table table, String key, Kind kind) {
         table.scalars(key).forEach(name -> resolve(what, name, kind));
     }

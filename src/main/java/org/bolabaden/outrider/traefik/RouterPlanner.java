@@ -27,39 +27,42 @@ import org.bolabaden.outrider.traefik.model.Reach;
 import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
- * Decides which routers of ours may stand beside those that others gave Traefik, so that no login is gone round. Pure.
+ * Decides which of Outrider's routers may stand beside the user's routers in Traefik, so that no login is bypassed.
+ * Pure.
  *
  * <ul>
- *   <li>A service that one of them guards, at any of its host names, gets none: neither at its names nor the direct one. It
- *       stays so when that router is gone, since a container that is stopped takes its router along.
- *   <li>Where they guard some paths, these are not ours, and there is no direct router.
- *   <li>Where they guard nothing, theirs come first and ours takes what they leave, unless services.yaml guards it: see {@link RouterRanking}.
- *   <li>Whoever names a login among a service's middlewares, or says that it needs none, has decided: then it has all its
- *       routers.
+ *   <li>A service that a router of the user's guards, at any of its host names, gets no router: neither at its names
+ *       nor the direct one. This holds after that router has gone, since a stopped container takes its router along.
+ *   <li>If the user's routers guard some paths, Outrider leaves these paths out and writes no direct router.
+ *   <li>If they guard nothing, they come first and Outrider's router takes the rest, unless services.yaml guards the
+ *       service: see {@link RouterRanking}.
+ *   <li>A service whose middlewares name a login, or are set to an empty list, gets all its routers: the user has
+ *       decided.
  * </ul>
  */
 final class RouterPlanner {
-    // Of a router that is meant to come last; ours for hosts that nobody serves has 1.
+    // The highest priority of a router that is meant to come last. Outrider's router for unknown hosts has 1.
     static final int LAST = 2;
 
     private final NodeSettings.Traefik settings;
-    private final ExistingTraefik around;
+    private final ExistingTraefik existing;
 
     private final TraefikRules rules;
     private final Map<String, List<ForeignRouter>> byHost = new HashMap<>();
-    private final List<ForeignRouter> wide = new ArrayList<>();
+    private final List<ForeignRouter> wildcardRouters = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
     private final Map<String, ForeignRouter> remembered = new LinkedHashMap<>();
 
     private RouterPlanner(
-            NodeSettings.Traefik settings, ExistingTraefik around, List<ForeignRouter> before, TraefikRules rules) {
+            NodeSettings.Traefik settings, ExistingTraefik existing, List<ForeignRouter> before, TraefikRules rules) {
         this.rules = rules;
         this.settings = settings;
-        this.around = around;
+        this.existing = existing;
 
-        Set<String> present = around.routers().stream().map(ForeignRouter::name).collect(Collectors.toSet());
+        Set<String> present =
+                existing.routers().stream().map(ForeignRouter::name).collect(Collectors.toSet());
         Stream.concat(
-                        around.routers().stream(),
+                        existing.routers().stream(),
                         before.stream()
                                 .filter(router -> !present.contains(router.name()))
                                 .map(ForeignRouter::away))
@@ -67,10 +70,10 @@ final class RouterPlanner {
     }
 
     /**
-     * What was decided.
+     * The planned routers.
      *
-     * @param notes what an operator should know
-     * @param remembered routers that guard a service of ours, to be counted after they are gone
+     * @param notes messages for the operator
+     * @param remembered the user's routers that guard a service, which still count after they have gone
      */
     record Decision(TraefikRouters routers, List<Note> notes, List<ForeignRouter> remembered) {
         Decision {
@@ -80,49 +83,49 @@ final class RouterPlanner {
     }
 
     /**
-     * One line about a service.
+     * A message about a service's routers.
      *
-     * @param held whether visitors do not get it from us for that
+     * @param held true if Outrider does not serve the service, or a part of it, for this reason
      */
     record Note(String service, boolean held, String text) {}
 
     /**
-     * Decides.
+     * Plans the routers of the HTTP services.
      *
-     * @param before the routers that guarded something of ours when they were last seen
+     * @param before the user's routers that guarded a service when they were last seen
      */
     static Decision decide(
             Collection<Service> services,
             NodeSettings.Traefik settings,
-            ExistingTraefik around,
+            ExistingTraefik existing,
             List<ForeignRouter> before) {
-        RouterPlanner planner = new RouterPlanner(settings, around, before, new TraefikRules(services));
+        RouterPlanner planner = new RouterPlanner(settings, existing, before, new TraefikRules(services));
         Map<ServiceName, OfService> routers = new HashMap<>();
         services.stream()
                 .filter(service ->
                         service.section() == Section.HTTP && service.route().isEmpty())
                 .forEach(service -> routers.put(
                         service.name(),
-                        new RouterTls(around, planner.notes::add).complete(service, planner.of(service))));
+                        new RouterTls(existing, planner.notes::add).complete(service, planner.of(service))));
         return new Decision(
                 new TraefikRouters(
-                        settings.version().or(around::version),
-                        around.oldRules().map(old -> !old).orElse(false),
-                        around.routers().stream().noneMatch(ForeignRouter::takesWhatIsLeft),
-                        around.routers().stream()
+                        settings.version().or(existing::version),
+                        existing.oldRules().map(old -> !old).orElse(false),
+                        existing.routers().stream().noneMatch(ForeignRouter::takesWhatIsLeft),
+                        existing.routers().stream()
                                 .mapToInt(ForeignRouter::priority)
                                 .min()
                                 .orElse(Integer.MAX_VALUE),
                         routers,
                         planner::isGuarded,
-                        around.entrances().names()),
+                        existing.entrances().names()),
                 planner.notes,
                 List.copyOf(planner.remembered.values()));
     }
 
     private void index(ForeignRouter router) {
         if (router.rule().takesUnnamedHosts()) {
-            wide.add(router);
+            wildcardRouters.add(router);
         } else {
             router.rule()
                     .hosts()
@@ -131,15 +134,18 @@ final class RouterPlanner {
         }
     }
 
-    /** Those that take something of a host. One that takes every host counts where it guards all of it. */
+    /**
+     * Returns the user's routers that take requests for a host. A router for every host counts only if it guards all
+     * requests.
+     */
     private Stream<ForeignRouter> at(String host) {
-        return Stream.concat(byHost.getOrDefault(host, List.of()).stream(), wide.stream())
+        return Stream.concat(byHost.getOrDefault(host, List.of()).stream(), wildcardRouters.stream())
                 .filter(router -> router.rule().reach(host) != Reach.NOTHING)
                 .filter(router -> !router.takesEveryHost() || (router.isCatchAll() && isGuard(router)));
     }
 
     private boolean isGuard(ForeignRouter router) {
-        return around.guards(router);
+        return existing.guards(router);
     }
 
     private boolean isGuarded(String host) {
@@ -157,7 +163,7 @@ final class RouterPlanner {
                         service.middlewares().stream().flatMap(List::stream))
                 .distinct()
                 .toList();
-        boolean login = around.guards(qualified(middlewares))
+        boolean login = existing.guards(qualified(middlewares))
                 || service.site().access().users().isPresent()
                 || service.site().access().forward().isPresent();
         boolean decided = login || service.middlewares().filter(List::isEmpty).isPresent();
@@ -169,13 +175,13 @@ final class RouterPlanner {
             return held(service, ownTls.get(), true);
         }
         if (decided) {
-            return standing(service, hosts, taking.keySet(), List.of(), middlewares, !login);
+            return rankedRouters(service, hosts, taking.keySet(), List.of(), middlewares, !login);
         }
         boolean open = taking.entrySet().stream()
                 .anyMatch(entry -> entry.getValue() == Reach.ALL
                         && entry.getKey().present()
                         && !isGuard(entry.getKey())
-                        && !around.redirects(entry.getKey().middlewares()));
+                        && !existing.redirects(entry.getKey().middlewares()));
         Optional<ForeignRouter> guard = taking.entrySet().stream()
                 .filter(entry -> guardsAll(entry.getKey(), entry.getValue(), open))
                 .map(Map.Entry::getKey)
@@ -190,11 +196,14 @@ final class RouterPlanner {
         return beside(service, hosts, taking, middlewares);
     }
 
-    /** Whether nobody may go round it: it guards every path, or is the only one and has a condition. */
+    /**
+     * Returns true if Outrider must not serve the host beside this router: the router guards every path, has a
+     * condition and no open router beside it, or guards by a rule that cannot be excluded.
+     */
     private boolean guardsAll(ForeignRouter router, Reach reach, boolean open) {
         boolean guard = isGuard(router);
         return (guard && reach == Reach.ALL)
-                || (reach == Reach.SOME && !open && !around.redirects(router.middlewares()))
+                || (reach == Reach.SOME && !open && !existing.redirects(router.middlewares()))
                 || (guard && !isExcludable(router));
     }
 
@@ -215,10 +224,10 @@ final class RouterPlanner {
                             + " guards, so that these and the name for peers are not" + " served by Outrider; "
                             + remedy(guarding.getFirst())));
         }
-        return standing(service, hosts, taking.keySet(), guarding, middlewares, guarding.isEmpty());
+        return rankedRouters(service, hosts, taking.keySet(), guarding, middlewares, guarding.isEmpty());
     }
 
-    private OfService standing(
+    private OfService rankedRouters(
             Service service,
             Set<String> hosts,
             Collection<ForeignRouter> taking,
@@ -231,14 +240,14 @@ final class RouterPlanner {
         int length = new OfService(true, true, true, 0, except, middlewares)
                 .rule(rules.ofNames(service))
                 .length();
-        RouterRanking.Rank rank = new RouterRanking(service, hosts, taking, around, notes::add).rank(length);
+        RouterRanking.Rank rank = new RouterRanking(service, hosts, taking, existing, notes::add).rank(length);
         noteLongCatchAll(service, Math.max(length, rank.priority()));
         return new OfService(true, guarding.isEmpty(), harmless && rank.alone(), rank.priority(), except, middlewares);
     }
 
     /** Users write {@code priority: 0} to put a catch-all last. Traefik then ranks it by the length of its rule. */
     private void noteLongCatchAll(Service service, int ourPriority) {
-        wide.stream()
+        wildcardRouters.stream()
                 .filter(router -> router.present() && router.isCatchAll() && !isGuard(router))
                 .filter(router -> router.priority() == router.text().length() && router.priority() > ourPriority)
                 .findFirst()
@@ -251,7 +260,10 @@ final class RouterPlanner {
                                                 + ", a catch-all with no priority or 0, so that Traefik ranks it by its long rule; give it 'priority: 1'")));
     }
 
-    /** The hosts that its patterns would take from a login whose container is stopped, as rules. */
+    /**
+     * Returns rules for the guarded hosts that the service's patterns match. The patterns would otherwise bypass a
+     * login whose container is stopped.
+     */
     private List<String> guardedWithin(Service service, Set<String> own) {
         List<String> guarded = service.hosts().stream()
                 .filter(HostPattern::isWild)
@@ -270,8 +282,8 @@ final class RouterPlanner {
                 ? "has TLS options, which Traefik would drop for a second router; take that router away to have"
                         + " Outrider serve it"
                 : remedy(guard);
-        // Their router lacks the guard that services.yaml has for these paths.
-        boolean refused = new RouterRanking(service, hosts(service), List.of(), around, notes::add).guardsPaths();
+        // The user's router lacks the guard that services.yaml has for these paths, so they are refused.
+        boolean refused = new RouterRanking(service, hosts(service), List.of(), existing, notes::add).guardsPaths();
         notes.add(new Note(
                 service.name().value(),
                 true,
@@ -283,7 +295,7 @@ final class RouterPlanner {
 
     /** Without the API, a remembered router from labels may well be there. */
     private boolean isGone(ForeignRouter router) {
-        return !router.present() && (around.all() || router.name().endsWith("@" + FileAdapter.PROVIDER));
+        return !router.present() && (existing.all() || router.name().endsWith("@" + FileAdapter.PROVIDER));
     }
 
     private static String remedy(ForeignRouter router) {
@@ -307,7 +319,7 @@ final class RouterPlanner {
 
     private void missing(Service service, List<String> middlewares) {
         qualified(middlewares).stream()
-                .filter(name -> around.all() && !around.middlewares().containsKey(name))
+                .filter(name -> existing.all() && !existing.middlewares().containsKey(name))
                 .forEach(name -> notes.add(new Note(
                         service.name().value(),
                         true,
@@ -328,7 +340,7 @@ final class RouterPlanner {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** The same sites with www. in front, or without it. */
+    /** Returns each host with {@code www.} added in front, or removed. */
     private static Stream<String> siblings(Set<String> hosts) {
         return hosts.stream().map(host -> host.startsWith("www.") ? host.substring(4) : "www." + host);
     }

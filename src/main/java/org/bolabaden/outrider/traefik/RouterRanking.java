@@ -21,7 +21,7 @@ import org.bolabaden.outrider.traefik.model.Reach;
  *   <li>Otherwise the user's routers come first, except those that are meant to come last.
  * </ul>
  *
- * @param hosts the service's
+ * @param hosts the service's host names
  * @param taking the user's routers that take requests for one of these hosts
  */
 record RouterRanking(
@@ -30,18 +30,18 @@ record RouterRanking(
         Collection<ForeignRouter> taking,
         ExistingTraefik around,
         Consumer<Note> notes) {
-    // Where Outrider stops reading priorities exactly.
+    // From this value on, the model clamps priorities and cannot compare them exactly.
     private static final int HUGE = Integer.MAX_VALUE / 2;
 
     /**
-     * Where the service's routers stand.
+     * The rank of the service's routers among the user's.
      *
-     * @param priority 0: the length of their rule
+     * @param priority 0 stands for the length of their rule
      * @param alone false if a router of the user's comes first
      */
     record Rank(int priority, boolean alone) {}
 
-    /** Returns true if services.yaml gives the service some paths, and keeps visitors out there. */
+    /** Returns true if services.yaml restricts the service to some paths and guards them. */
     boolean guardsPaths() {
         return isGuarded() && !service.site().reach().paths().isEmpty();
     }
@@ -70,7 +70,7 @@ record RouterRanking(
                     first(present().filter(router -> router.priority() > priority))
                             .isEmpty());
         }
-        // A service that names paths has them before a router for all of the host.
+        // A service that names paths comes before an unguarded router for the whole host.
         return first(present()
                         .filter(router ->
                                 service.site().reach().paths().isEmpty() || around.guards(router) || !takesAll(router)))

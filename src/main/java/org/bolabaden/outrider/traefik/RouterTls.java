@@ -42,7 +42,10 @@ record RouterTls(ExistingTraefik around, Consumer<Note> notes) {
                 : Patterns.OWN_ROUTER;
     }
 
-    /** Such a router of the user's would take the service's names, if they had the low priority of its patterns. */
+    /**
+     * Returns true if the user has a router for every host. It would take the service's names if they had the low
+     * priority of its patterns.
+     */
     private boolean hasRouterForEveryHost() {
         return around.routers().stream()
                 .anyMatch(router -> router.takesEveryHost() && router.priority() >= RouterPlanner.LAST);

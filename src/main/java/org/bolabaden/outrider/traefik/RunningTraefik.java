@@ -31,10 +31,13 @@ import org.jspecify.annotations.Nullable;
  * Rendering waits for Traefik only at the start.
  */
 public final class RunningTraefik implements TraefikBeside {
-    /** Stands in why the API cannot be read, if Traefik has none. */
+    /** The words that a fault message contains if Traefik has no API. */
     public static final String API_OFF = "Traefik's API is switched off";
 
-    /** Stands there if Outrider's own router to the API cannot be put into Traefik's directory. */
+    /**
+     * The words that a fault message contains if Outrider's own router to the API cannot be written into Traefik's
+     * directory.
+     */
     public static final String ROUTER_NOT_WRITTEN = ApiRouterFile.NAME + " cannot be written";
 
     // Without this wait the first file would be written as if Traefik had no other routers.
@@ -53,9 +56,9 @@ public final class RunningTraefik implements TraefikBeside {
     private volatile ExistingTraefik around = ExistingTraefik.UNKNOWN;
     private volatile @Nullable Planned planned;
     private volatile Optional<Long> firstAsked = Optional.empty();
-    // Used by the poller's thread alone.
+    // Only the poller's thread uses this field.
     private Optional<Taken> taken = Optional.empty();
-    // Guarded by this.
+    // The next two fields are guarded by this object's lock.
     private TraefikMemory memory;
     private Set<Note> known = new HashSet<>();
 
@@ -131,12 +134,12 @@ public final class RunningTraefik implements TraefikBeside {
         return health.silence();
     }
 
-    /** The release that its API told. */
+    /** Returns Traefik's release, as its API reported it. */
     public Optional<TraefikVersion> version() {
         return around.version();
     }
 
-    /** How Traefik reads files. */
+    /** Returns the release and rule syntax with which Traefik reads files. */
     public TraefikDialect dialect() {
         ExistingTraefik now = around;
         return new TraefikDialect(
@@ -153,7 +156,7 @@ public final class RunningTraefik implements TraefikBeside {
         return memory;
     }
 
-    /** At the start, waits for the first snapshot. */
+    /** Plans the routers. At the start it waits for the first snapshot of Traefik. */
     @Override
     public TraefikRouters routers(NodeSettings configured, String registry, Collection<Service> services) {
         if (configured.templates().stream().noneMatch(RunningTraefik::isOurs)) {
@@ -184,7 +187,7 @@ public final class RunningTraefik implements TraefikBeside {
                         decision.remembered(),
                         known.entrances().options()),
                 question.settings());
-        tell(decision.notes());
+        reportNotes(decision.notes());
         return decision;
     }
 
@@ -210,7 +213,7 @@ public final class RunningTraefik implements TraefikBeside {
         }
     }
 
-    private void tell(List<Note> notes) {
+    private void reportNotes(List<Note> notes) {
         notes.stream()
                 .filter(note -> !known.contains(note))
                 .forEach(note -> events.emit((note.held() ? Event.warn("router_held") : Event.info("router_shared"))
@@ -259,7 +262,10 @@ public final class RunningTraefik implements TraefikBeside {
                         .toList();
     }
 
-    /** The middlewares and TLS options that our routers were given by name: Traefik leaves out a router alone for one that is missing. */
+    /**
+     * Returns the middlewares and TLS options that Outrider's routers name. If one is missing, Traefik leaves out only
+     * the router that names it.
+     */
     public Set<String> named() {
         Planned now = planned;
         return now == null

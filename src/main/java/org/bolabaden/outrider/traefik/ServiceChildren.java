@@ -11,15 +11,15 @@ import org.bolabaden.outrider.traefik.Value.Table;
 
 /** The services that a service sends requests on to. */
 record ServiceChildren(Definitions definitions) {
-    // Every kind of a service whose children are named in a list.
+    // The kinds of service that name their children in a list.
     private static final List<String> LISTS = List.of("weighted", "highestRandomWeight");
     private static final List<String> KINDS =
             List.of("loadBalancer", "weighted", "highestRandomWeight", "failover", "mirroring");
 
     /**
-     * One of them.
+     * A service that another service sends requests to.
      *
-     * @param mustTell whether its parent cannot be built unless it tells how it is, which takes a health check
+     * @param mustTell true if Traefik cannot build the parent unless this child has a health check
      */
     record Child(Scalar name, boolean mustTell) {}
 
@@ -29,16 +29,16 @@ record ServiceChildren(Definitions definitions) {
             service.table(kind)
                     .ifPresent(parent -> parent.tables("services")
                             .forEach(child -> child.scalar("name")
-                                    .ifPresent(name -> children.add(new Child(name, hears(parent))))));
+                                    .ifPresent(name -> children.add(new Child(name, hasHealthCheck(parent))))));
         }
         service.table("failover").ifPresent(failover -> {
-            // One that goes by the errors of its first service needs to know nothing else.
+            // A failover that goes by the errors of its first service needs no health check of that service.
             boolean byErrors = failover.table("errors").isPresent();
             failover.scalar("service").ifPresent(name -> children.add(new Child(name, !byErrors)));
-            failover.scalar("fallback").ifPresent(name -> children.add(new Child(name, hears(failover))));
+            failover.scalar("fallback").ifPresent(name -> children.add(new Child(name, hasHealthCheck(failover))));
         });
         service.table("mirroring").ifPresent(mirroring -> {
-            mirroring.scalar("service").ifPresent(name -> children.add(new Child(name, hears(mirroring))));
+            mirroring.scalar("service").ifPresent(name -> children.add(new Child(name, hasHealthCheck(mirroring))));
             mirroring
                     .tables("mirrors")
                     .forEach(mirror -> mirror.scalar("name").ifPresent(name -> children.add(new Child(name, false))));
@@ -46,14 +46,17 @@ record ServiceChildren(Definitions definitions) {
         return children;
     }
 
-    /** Circles, and children that do not tell their parent how they are: Traefik builds neither. */
+    /**
+     * Returns the cycles, and the children that lack a health check which their parent needs. Traefik builds no service
+     * with either.
+     */
     List<String> faults(String name, Table service) {
         Stream<String> circle =
                 reaches(service, name, new HashSet<>()) ? Stream.of("sends requests on to itself") : Stream.empty();
         Stream<String> silent = of(service).stream()
                 .filter(Child::mustTell)
                 .map(child -> child.name().text())
-                .filter(child -> !tells(child))
+                .filter(child -> !reportsHealth(child))
                 .map(child -> "needs to know whether '" + child + "' is healthy, which has no healthCheck");
         return Stream.concat(circle, silent).toList();
     }
@@ -74,17 +77,19 @@ record ServiceChildren(Definitions definitions) {
         return false;
     }
 
-    /** One that we cannot see gets the benefit of the doubt. */
-    private boolean tells(String child) {
+    /**
+     * Returns true if the child service has a health check. A child that is not in these files is assumed to have one.
+     */
+    private boolean reportsHealth(String child) {
         return definitions
                 .find(Kind.HTTP_SERVICE, child)
                 .map(found -> KINDS.stream()
                         .flatMap(kind -> found.table().table(kind).stream())
-                        .anyMatch(ServiceChildren::hears))
+                        .anyMatch(ServiceChildren::hasHealthCheck))
                 .orElse(true);
     }
 
-    private static boolean hears(Table parent) {
+    private static boolean hasHealthCheck(Table parent) {
         return parent.get("healthCheck").isPresent();
     }
 }

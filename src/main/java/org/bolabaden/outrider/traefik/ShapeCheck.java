@@ -14,21 +14,21 @@ import org.bolabaden.outrider.traefik.model.DynamicShapes;
 import org.bolabaden.outrider.traefik.model.Shape;
 
 /**
- * Compares a value with its shape. What it tells makes Traefik drop the whole provider, or is read as something other
- * than what is written. The path of a value is put into words only when there is something to tell.
+ * Compares a value with its expected shape. Each finding would make Traefik drop the whole provider, or misread the
+ * value. The path of a value is turned into text only when there is a finding.
  */
 record ShapeCheck(TraefikVersion version, FileFindings findings) {
     private static final Pattern WHOLE = Pattern.compile("[-+]?[0-9]{1,19}");
-    /** What Go's durations look like; a bare number is seconds. */
+    /** The syntax of Go's durations; a bare number is seconds. */
     private static final Pattern DURATION =
             Pattern.compile("[-+]?([0-9]+|0|(([0-9]+(\\.[0-9]*)?|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h))+)");
 
-    private static final Set<String> TRUTHS =
+    private static final Set<String> BOOLEANS =
             Set.of("1", "t", "T", "TRUE", "true", "True", "0", "f", "F", "FALSE", "false", "False");
-    // At the top Traefik ignores what it does not know: the usual place for anchors.
+    // Traefik ignores unknown top-level keys, and those with this prefix are the usual place for YAML anchors.
     private static final String EXTENSION = "x-";
 
-    /** Tells what does not fit in a whole file that this release of Traefik shall read. */
+    /** Reports every value of a file that does not have the shape which this release of Traefik expects. */
     static void check(Table file, TraefikVersion version, FileFindings findings) {
         ShapeCheck check = new ShapeCheck(version, findings);
         file.entries().forEach((key, entry) -> {
@@ -56,7 +56,7 @@ record ShapeCheck(TraefikVersion version, FileFindings findings) {
             when table.entries().isEmpty() && !shape.mayBeEmpty() ->
                 findings.add(line, path.get() + " is empty: leave it out, Traefik refuses the file for it");
             case Table table -> table.entries().forEach((key, entry) -> key(shape, path, key, entry));
-            case Scalar scalar when shape.mayBeEmpty() && TRUTHS.contains(scalar.text()) -> {}
+            case Scalar scalar when shape.mayBeEmpty() && BOOLEANS.contains(scalar.text()) -> {}
             case Scalar scalar -> misfit(line, path, scalar, "a mapping");
             case Items items -> misfit(line, path, items, "a mapping");
         }
@@ -101,7 +101,7 @@ record ShapeCheck(TraefikVersion version, FileFindings findings) {
         }
     }
 
-    /** One that has a name may be without any key as far as the file's shape goes. */
+    /** Checks a named definition or a list item, which may be an empty mapping as far as the file's shape goes. */
     private void each(Shape shape, Supplier<String> path, int line, Value value) {
         check(shape instanceof Shape.Mapping mapping ? mapping.orEmpty() : shape, path, line, value);
     }
@@ -147,7 +147,7 @@ record ShapeCheck(TraefikVersion version, FileFindings findings) {
         return switch (shape) {
             case TEXT, TEXTS -> true;
             case WHOLE -> WHOLE.matcher(text).matches();
-            case TRUTH -> TRUTHS.contains(text);
+            case TRUTH -> BOOLEANS.contains(text);
             case DURATION -> DURATION.matcher(text).matches();
         };
     }

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.traefik.Value.Table;
 import org.bolabaden.outrider.traefik.model.Protocol;
 import org.bolabaden.outrider.traefik.model.Rule;
 
-/** What the tcp and udp sections mean. */
+/** Checks the rules, references and servers in a file's {@code tcp} and {@code udp} sections. */
 record StreamCheck(References references, FileFindings findings) {
     static void check(ProvidedFile file, Definitions definitions, FileFindings findings) {
         StreamCheck check = new StreamCheck(new References(definitions, findings), findings);

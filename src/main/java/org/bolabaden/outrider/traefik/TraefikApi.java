@@ -22,15 +22,15 @@ import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.traefik.model.KeyTree;
 import org.bolabaden.outrider.traefik.model.Router;
 
-/** Asks a running Traefik what it has: at an address of its API, or through Outrider's own router. */
+/** Reads a running Traefik's configuration, at an address of its API or through Outrider's own router. */
 public final class TraefikApi {
     private static final ObjectMapper JSON = new ObjectMapper();
     static final String INTERNAL = "internal";
     static final String FILE = "file";
-    // More routers than any Traefik has; a server that names one page after the other without end is none.
+    // These pages hold more routers than any Traefik has. A server that names further pages without end is not Traefik.
     private static final int MOST_PAGES = 100;
     private static final int PER_PAGE = 1000;
-    // The static settings come second in the archive, before the routers.
+    // The static settings come second in the support dump, before the routers, so only its beginning is read.
     private static final int SETTINGS_BYTES = 1 << 16;
 
     private final URI base;
@@ -41,7 +41,7 @@ public final class TraefikApi {
         this.own = own;
     }
 
-    /** The API at that address. Nothing is asked yet. */
+    /** Returns a client for the API at that address. It sends no request yet. */
     public static TraefikApi at(URI base) {
         return new TraefikApi(URI.create(base.toString().replaceFirst("/+(api/*)?$", "")), Optional.empty());
     }
@@ -72,7 +72,7 @@ public final class TraefikApi {
     }
 
     /**
-     * Its release; empty for a build that has no number.
+     * Returns Traefik's release; empty for a build that has no number.
      *
      * @throws IOException if Traefik does not answer, or another program does
      */
@@ -90,15 +90,19 @@ public final class TraefikApi {
     }
 
     /**
-     * How many routers, services and middlewares it has, and which providers. That costs it little.
+     * Returns Traefik's providers and its counts of routers, services and middlewares. The request is cheap for
+     * Traefik.
      *
-     * @throws IOException when it does not say; the message says why
+     * @throws IOException when Traefik does not answer it; the message says why
      */
     public JsonNode overview() throws IOException {
         return get("overview");
     }
 
-    /** The priority that a router of ours has there now; empty: it does not have it, or does not say. */
+    /**
+     * Returns the priority that one of Outrider's routers has in Traefik now; empty if Traefik lacks the router or does
+     * not answer.
+     */
     public OptionalInt priority(String router) {
         try {
             return OptionalInt.of(
@@ -108,12 +112,15 @@ public final class TraefikApi {
         }
     }
 
-    /** Whether one of its resolvers proves names by TLS-ALPN-01, as far as it says: Traefik 3.3 and later do. */
+    /** Returns true if one of Traefik's resolvers uses TLS-ALPN-01. Only Traefik 3.3 and later report this. */
     public boolean usesTlsChallenge() {
         return hasSetting("\"tlsChallenge\":");
     }
 
-    /** Whether its access log has the requests to its API. Only releases that know a router's {@code observability} tell. */
+    /**
+     * Returns true if Traefik's access log includes the requests to its API. Only releases that know a router's
+     * {@code observability} report this.
+     */
     boolean logsInternals() {
         return hasSetting("\"addInternals\":true");
     }
@@ -128,15 +135,15 @@ public final class TraefikApi {
     }
 
     /**
-     * All pages of a list, such as {@code http/routers}. Blocks for some seconds at most.
+     * Returns the entries of all pages of a list, such as {@code http/routers}. Blocks for some seconds at most.
      *
-     * @throws IOException when one of them cannot be had; the message says why
+     * @throws IOException when a page cannot be read; the message says why
      */
     public List<JsonNode> list(String path) throws IOException {
         return entries(path, pages(path, ""));
     }
 
-    /** The pages of a list as they come, with the entries that have that word in their name or rule. */
+    /** Returns the unparsed pages of a list, with the entries whose name or rule contains the search word. */
     List<TraefikHttp.Answer> pages(String path, String search) throws IOException {
         List<TraefikHttp.Answer> all = new ArrayList<>();
         String filter = search.isEmpty() ? "" : "&search=" + URLEncoder.encode(search, StandardCharsets.UTF_8);
@@ -148,7 +155,7 @@ public final class TraefikApi {
                     .filter(number -> number.matches("[0-9]{1,6}"))
                     .map(Integer::parseInt)
                     .orElse(0);
-            // After the last one it names the first.
+            // On the last page Traefik names the first page as the next one.
             if (next <= page) {
                 return all;
             }

@@ -10,17 +10,17 @@ import org.bolabaden.outrider.observe.Traffic;
 import org.bolabaden.outrider.traefik.PrometheusText.Sample;
 
 /**
- * What Traefik counts of the services of its file provider. Pure.
+ * Traefik's request counters, by service. Pure.
  *
- * @param services by the registry's name; some may be the operator's own
- * @param responses of the services of all providers, by their full names in Traefik
+ * @param services those of the file provider, by their names in the registry; some may be the operator's own
+ * @param responses those of the services of all providers, by their full names in Traefik
  */
 record TraefikCounters(Map<String, OfService> services, Map<String, ResponseCounts> responses) {
     private static final String REQUESTS = "traefik_service_requests_total";
     private static final String SECONDS = "traefik_service_request_duration_seconds_sum";
     private static final String RESPONSES = "traefik_service_request_duration_seconds_count";
     private static final Set<String> WANTED = Set.of(REQUESTS, SECONDS, RESPONSES);
-    // The files of templates come by Traefik's file provider.
+    // Rendered files reach Traefik through its file provider.
     private static final String PROVIDER = "@file";
 
     TraefikCounters {
@@ -29,11 +29,11 @@ record TraefikCounters(Map<String, OfService> services, Map<String, ResponseCoun
     }
 
     /**
-     * What it counts of one service.
+     * Traefik's counters of one service.
      *
      * @param requests by class of the response's code, {@code 1xx} to {@code 5xx}
-     * @param seconds that all responses took
-     * @param responses how many
+     * @param seconds the total time of all responses
+     * @param responses the number of responses
      */
     record OfService(Map<String, Double> requests, double seconds, double responses) {
         static final OfService NONE = new OfService(Map.of(), 0, 0);
@@ -92,7 +92,10 @@ record TraefikCounters(Map<String, OfService> services, Map<String, ResponseCoun
         return code.startsWith("5") ? new ResponseCounts(0, count, 0, 0) : new ResponseCounts(count, 0, 0, 0);
     }
 
-    /** The registry's name: {@code builtin:traefik-http} gives the pools of a service its name and a colon more. */
+    /**
+     * Returns the registry's name of a Traefik service. {@code builtin:traefik-http} names a service's pools by its
+     * name, a colon and a suffix.
+     */
     private static Optional<String> service(String label) {
         if (!label.endsWith(PROVIDER)) {
             return Optional.empty();

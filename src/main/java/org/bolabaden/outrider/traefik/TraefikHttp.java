@@ -17,17 +17,18 @@ import java.util.zip.GZIPInputStream;
 final class TraefikHttp {
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final long WHOLE_NANOS = Duration.ofSeconds(5).toNanos();
-    // Some 150,000 lines: more than a thousand services with all their codes and methods.
+    // The largest answer holds some 150,000 lines of metrics: more than a thousand services with all their codes and
+    // methods.
     private static final int MOST = 32 << 20;
     private static final int CHUNK = 4_096;
 
     private TraefikHttp() {}
 
     /**
-     * An answer.
+     * The body of an answer from Traefik.
      *
-     * @param packed whether the body is compressed: to be compared it need not be unpacked
-     * @param nextPage the number of the next page, as the API has it; empty: none was named
+     * @param packed true if the body is compressed; two bodies are compared without unpacking them
+     * @param nextPage the number of the next page, as the API names it; empty if it names none
      */
     record Answer(ByteBuffer body, boolean packed, Optional<String> nextPage) {
         String text() throws IOException {
@@ -47,15 +48,15 @@ final class TraefikHttp {
     }
 
     /**
-     * The page's text. Blocks for some seconds at most.
+     * Fetches the text of a metrics page. Blocks for some seconds at most.
      *
-     * @throws IOException when it cannot be had; the message says why
+     * @throws IOException when the page cannot be read; the message says why
      */
     static String fetch(URI url) throws IOException {
         return fetch(url, "text/plain;version=0.0.4").text();
     }
 
-    /** The same in another format. The JDK keeps the connection for the next request. */
+    /** Fetches a page in the given media type. The JDK keeps the connection for the next request. */
     static Answer fetch(URI url, String accept) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
         connection.setConnectTimeout(TIMEOUT_MILLIS);

@@ -21,26 +21,30 @@ import org.bolabaden.outrider.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
- * Reads what a Traefik has again and again, at a cost that grows with this node's containers and not with the fleet's. Not for several
- * threads.
+ * Reads Traefik's lists repeatedly, at a cost that grows with this node's containers and not with the fleet's. Not
+ * thread-safe.
  *
- * <p>For a thousand names of other nodes Traefik has three thousand routers of ours, and its API cannot leave them out. But it can
- * search: so a large Traefik is asked for each provider but that of files, and for everything only when a file of the user's has
- * changed, and every two minutes. A list that comes as it came before is not parsed.
+ * <p>For a thousand names of other nodes Traefik has three thousand of Outrider's routers, and its API cannot leave
+ * them out. But the API can search. So a large Traefik is asked for the entries of each provider except the file
+ * provider. It is asked for everything only when a file of the user's has changed, and every two minutes. A list whose
+ * bytes have not changed is not parsed again.
  */
 public final class TraefikLists {
     private static final String ROUTERS = "http/routers";
     private static final String SERVICES = "http/services";
     private static final String MIDDLEWARES = "http/middlewares";
     private static final Pattern NEW_MATCHER = Pattern.compile("Header|PathRegexp|HostRegexp\\(`\\^[^(]");
-    // Up to so many routers, all of them cost no more than a question for each provider.
+    // Up to this number of routers, reading them all costs no more than one request for each provider.
     private static final int FEW = 200;
     private static final Duration BETWEEN_WHOLE_READS = Duration.ofMinutes(2);
-    // Traefik's providersThrottleDuration, and the time that it takes for a large directory.
+    // The time until Traefik has loaded a changed file: its providersThrottleDuration, plus reading a large directory.
     private static final Duration TAKES_A_FILE = Duration.ofSeconds(6);
 
     private final Map<String, Parsed> parsed = new HashMap<>();
-    /** By which routers were asked for the last time; none: they are too many to be asked for so again. */
+    /**
+     * The search words with which the routers were last listed; none if that listing is too large to repeat as a test
+     * for changes.
+     */
     private Set<String> searches = Set.of();
 
     private Optional<Whole> whole = Optional.empty();
@@ -52,8 +56,8 @@ public final class TraefikLists {
     /**
      * The lists of the API.
      *
-     * @param routers without ours
-     * @param oldRules whether rules are read as Traefik 2 did; empty: no router tells
+     * @param routers without Outrider's own
+     * @param oldRules true if rules are in the syntax of Traefik 2; empty if no router shows the syntax
      */
     private record Lists(
             List<JsonNode> entryPoints,
@@ -69,11 +73,11 @@ public final class TraefikLists {
     private record Whole(URI from, long at, Lists lists) {}
 
     /**
-     * What Traefik has now, without Outrider's own routers.
+     * Returns Traefik's present configuration, without Outrider's own routers.
      *
-     * @param overview as it has just answered
-     * @param templates which say where its files are
-     * @throws IOException when a part cannot be had: half of it is nothing
+     * @param overview the overview that Traefik has just returned
+     * @param templates these say where Traefik's files are
+     * @throws IOException when any list cannot be read, since a partial configuration is of no use
      */
     public TraefikConfig read(TraefikApi api, JsonNode overview, List<NodeSettings.Template> templates)
             throws IOException {
@@ -105,7 +109,8 @@ public final class TraefikLists {
     private Lists http(TraefikApi api, JsonNode overview, List<NodeSettings.Template> templates) throws IOException {
         Optional<Whole> before = whole;
         searches = Set.of();
-        // A Traefik that fails or has little may be starting, with other settings.
+        // A Traefik that fails or has few routers may be restarting with other settings, so the last full reading is
+        // dropped.
         whole = Optional.empty();
         if (overview.at("/http/routers/total").asInt() <= FEW
                 || ProviderFiles.rendered(templates).isEmpty()) {
@@ -135,7 +140,10 @@ public final class TraefikLists {
         return lists;
     }
 
-    /** Whether its routers may be others than when it was read last. That takes one question, where reading takes four. */
+    /**
+     * Returns true if Traefik's routers may have changed since the last reading. This takes one request where a reading
+     * takes four.
+     */
     public boolean mayHaveChanged(TraefikApi api, List<NodeSettings.Template> templates) {
         try {
             for (String search : searches) {
@@ -166,14 +174,18 @@ public final class TraefikLists {
                 list(api, "entrypoints", ""),
                 withoutOurs(routers),
                 services,
-                // Outrider has two of these for each name of another node, and no router of the user's passes them.
+                // Outrider has two hop middlewares for each name of another node, and no router of the user's passes
+                // them.
                 middlewares.stream()
                         .filter(one -> !one.path("name").asText().startsWith(":hop"))
                         .toList(),
                 oldRules(routers));
     }
 
-    /** Where a router has no syntax, the usual one is filled in. Those of ours that need the new one may say so themselves. */
+    /**
+     * Finds Traefik's default rule syntax, which the API fills in for routers that name none. Outrider's routers with
+     * matchers of Traefik 3 are ignored, since they may name their own syntax.
+     */
     private static Optional<Boolean> oldRules(List<JsonNode> routers) {
         List<JsonNode> ours = routers.stream()
                 .filter(TraefikApi::isOurs)
@@ -189,7 +201,7 @@ public final class TraefikLists {
                 : Optional.of(ours.stream().anyMatch(isOld));
     }
 
-    /** Those whose entries change without a file. */
+    /** Returns the providers whose entries can change although no file has changed. */
     private static Set<String> providers(JsonNode overview, Lists known) {
         Set<String> providers = new TreeSet<>();
         overview.path("providers").forEach(name -> providers.add(name.asText().toLowerCase(Locale.ROOT)));

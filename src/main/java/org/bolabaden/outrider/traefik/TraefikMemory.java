@@ -14,12 +14,12 @@ import org.bolabaden.outrider.files.JsonFile;
 import org.bolabaden.outrider.registry.TraefikVersion;
 
 /**
- * What is known of a Traefik while it does not answer.
+ * The facts about Traefik that are kept on disk for the times when it does not answer.
  *
- * @param version its release when it last told
- * @param oldRules how it last read rules
- * @param guards routers that guarded services of ours when they were last there
- * @param tlsOptions those of the HTTPS entry point when it last told
+ * @param version the release that it last reported
+ * @param oldRules true if it last read rules in the syntax of Traefik 2
+ * @param guards the user's routers that guarded a service when they were last seen
+ * @param tlsOptions the TLS options that the HTTPS entry point last had
  */
 record TraefikMemory(
         Optional<TraefikVersion> version,
@@ -36,7 +36,7 @@ record TraefikMemory(
         guards = List.copyOf(guards);
     }
 
-    /** What was kept in the state directory; nothing where it cannot be read. */
+    /** Reads the memory from the state directory; {@link #NOTHING} if the file cannot be read. */
     static TraefikMemory read(Path stateDirectory) {
         try {
             JsonNode kept = JsonFile.read(stateDirectory.resolve(NAME));

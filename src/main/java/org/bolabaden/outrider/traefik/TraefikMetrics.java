@@ -23,24 +23,24 @@ import org.bolabaden.outrider.traefik.TraefikCounters.OfService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Traefik counts of the registry's services, for Prometheus: {@code outrider_traefik_up}, {@code
- * outrider_traefik_requests_total{service,code}} and the summary {@code outrider_traefik_response_seconds}. Nothing while
- * no URL is set.
+ * Exports Traefik's counters of the registry's services, for Prometheus: {@code outrider_traefik_up},
+ * {@code outrider_traefik_requests_total{service,code}} and the summary {@code outrider_traefik_response_seconds}.
+ * Nothing is exported while no URL is set.
  *
- * <p>Read every two to ten seconds by a thread of its own, so that no scrape waits for Traefik; counters are Traefik's own and
- * begin at 0 when it starts.
+ * <p>A thread of its own reads them every two to ten seconds, so that no scrape waits for Traefik. The counters are
+ * Traefik's own and begin at 0 when Traefik starts.
  */
 public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
-    // Outlier detection needs them this often. A large page is read more rarely, so that reading takes a hundredth of
-    // the time.
+    // Outlier detection needs Traefik's counters this often. A large page is read more rarely, so that reading takes a
+    // hundredth of the time.
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(2);
     private static final Duration WITHOUT_VISITORS = Duration.ofSeconds(4);
     private static final int SHARE = 100;
     private static final long OLDEST = 3 * INTERVAL.toNanos();
-    // At the start it may come up after us.
-    private static final int TOLD_AT = 3;
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+    // Only the third failure in a row is reported, because Traefik may start after Outrider.
+    private static final int REPORTED_AT = 3;
+    private static final Duration STOP_TIMEOUT = Duration.ofMillis(500);
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
 
     private final Supplier<Optional<URI>> url;
@@ -48,29 +48,28 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private final EventSink events;
     private final Worker worker;
     private int failures;
-    // What a reading costs, without the moments in which the machine is busy.
+    // The duration of the quickest recent reading, which leaves out the moments in which the machine was busy.
     private long quickest = SHORTEST_PAUSE.toNanos() / SHARE;
     private volatile @Nullable Reading last;
 
     /**
-     * A reading.
+     * One reading of Traefik's counters.
      *
-     * @param counters what Traefik counted
-     * @param at when, by the nano clock
+     * @param at when they were read, by {@link System#nanoTime}
      */
     private record Reading(TraefikCounters counters, long at) {}
 
     /**
      * Reads nothing before {@link #start()}.
      *
-     * @param url where the metrics are now; empty: nowhere
-     * @param services the registry's, now
+     * @param url the present address of Traefik's metrics; empty if none is set
+     * @param services the registry's present services
      */
     public TraefikMetrics(Supplier<Optional<URI>> url, Supplier<Set<ServiceName>> services, EventSink events) {
         this.url = url;
         this.services = services;
         this.events = events;
-        this.worker = new Worker("traefik-metrics", LONGEST_TURN, INTERVAL, PATIENCE, this::turn, bug -> {});
+        this.worker = new Worker("traefik-metrics", LONGEST_TURN, INTERVAL, STOP_TIMEOUT, this::turn, bug -> {});
     }
 
     @Override
@@ -94,14 +93,14 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
                 : Duration.ofNanos(Math.clamp(quickest * SHARE, shortest.toNanos(), INTERVAL.toNanos()));
     }
 
-    /** Has them read now, unless the last reading failed. Never blocks. */
+    /** Asks the worker to read the metrics now, unless the last reading failed. Never blocks. */
     public void readSoon() {
         if (last != null) {
             worker.wake();
         }
     }
 
-    /** Reads once, if there is a URL. */
+    /** Reads Traefik's metrics once, if a URL is set. */
     void look() {
         Optional<URI> from = url.get();
         if (from.isEmpty()) {
@@ -112,7 +111,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
         try {
             String page = TraefikHttp.fetch(from.get());
             last = new Reading(TraefikCounters.read(page), System.nanoTime());
-            if (failures >= TOLD_AT) {
+            if (failures >= REPORTED_AT) {
                 events.emit(Event.info("traefik_metrics_recovered").reason(from.get() + " answers"));
             }
             failures = 0;
@@ -123,7 +122,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
 
     private void failed(String why) {
         last = null;
-        if (++failures == TOLD_AT) {
+        if (++failures == REPORTED_AT) {
             events.emit(Event.warn("traefik_metrics_failed").reason("Traefik's metrics cannot be read: " + why));
         }
     }
@@ -172,12 +171,18 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
         });
     }
 
-    /** What became of the requests of each of Traefik's services, by its full name; empty while the metrics are not read. */
+    /**
+     * Returns the response counts of each of Traefik's services, by its full name; empty while the metrics cannot be
+     * read.
+     */
     public Optional<Map<String, ResponseCounts>> responses() {
         return Optional.ofNullable(last).map(read -> read.counters().responses());
     }
 
-    /** What it has counted of each service; nothing while it is not read. It counts no sessions of a service. */
+    /**
+     * Returns Traefik's request counts for each service; none while the metrics cannot be read. Traefik counts no
+     * sessions of a service.
+     */
     public Map<String, Traffic> traffic() {
         Reading read = last;
         return read == null
@@ -192,7 +197,6 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
                                         .traffic()));
     }
 
-    /** Ends the reading. */
     @Override
     public void close() {
         worker.close();

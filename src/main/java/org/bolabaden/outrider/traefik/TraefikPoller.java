@@ -31,7 +31,7 @@ public final class TraefikPoller implements Stage {
     private static final Duration PACE = Duration.ofSeconds(1);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
     private static final Duration BETWEEN_READS = Duration.ofSeconds(10);
-    // Several lists of some pages, each with its own deadline.
+    // A turn reads several lists of several pages, and each page has its own deadline.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
 
     private final Supplier<Configuration> files;
@@ -47,17 +47,17 @@ public final class TraefikPoller implements Stage {
     private long read = System.nanoTime() - PACE.toNanos();
     private long paced = read;
 
-    /** The planner's side: it is told after every read, whether or not the API answered. */
+    /** The router planner's listener. It is called after every reading, whether or not the API answered. */
     interface Planning {
         /**
-         * Takes a snapshot.
+         * Takes the latest snapshot of Traefik.
          *
          * @param pending true if the API is expected to answer in a moment
          */
         void take(TraefikSnapshot snapshot, boolean pending);
     }
 
-    /** Discovery's side: it is told after every read that succeeded while discovery is on. */
+    /** Discovery's listener. It is called after every successful reading while discovery is on. */
     public interface Discovering {
         /**
          * Takes what the API shows, with the TLS options of the user's files and without Outrider's own routers.
@@ -74,9 +74,9 @@ public final class TraefikPoller implements Stage {
     }
 
     /**
-     * Reads nothing before its start.
+     * Creates a poller that reads nothing until it is started.
      *
-     * @param files what the user's files say now
+     * @param files supplies Outrider's present configuration
      */
     public TraefikPoller(Supplier<Configuration> files, EventSink events) {
         this.files = files;
@@ -112,7 +112,10 @@ public final class TraefikPoller implements Stage {
         return health;
     }
 
-    /** What the API showed last, without Outrider's own routers; empty if it never answered. For any thread. */
+    /**
+     * Returns the configuration that the API showed last, without Outrider's own routers; empty if it never answered.
+     * Thread-safe.
+     */
     public Optional<TraefikConfig> running() {
         return reader.snapshot().running();
     }
@@ -127,7 +130,7 @@ public final class TraefikPoller implements Stage {
         return List.of(worker);
     }
 
-    /** For a reader that needs Outrider's own routers too. */
+    /** Returns the reader of all routers, for callers that need Outrider's own routers too. */
     public AllRouters allRouters() {
         return allRouters;
     }
@@ -155,7 +158,7 @@ public final class TraefikPoller implements Stage {
             health.clear();
         }
         planner.take(reader.snapshot(), false);
-        // A restart of Traefik takes a second or two.
+        // A silent Traefik is polled more often, because a restart takes only a second or two.
         return health.isUnanswered() ? PACE : SLOW;
     }
 

@@ -25,7 +25,7 @@ final class TraefikReader {
         return last;
     }
 
-    /** The API, if the last read succeeded. */
+    /** Returns Traefik's API if the last reading succeeded. */
     Optional<TraefikApi> api() {
         return search.answering().filter(any -> counts.isPresent());
     }

@@ -8,9 +8,9 @@ import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.observe.ProgramOutput;
 import org.bolabaden.outrider.observe.QuotableText;
 
-/** A value of a file with its line: aliases followed, merge keys merged. */
+/** A value of a YAML file with its line number. Aliases and merge keys are already resolved. */
 sealed interface Value {
-    /** Where it begins; 1 is the first. */
+    /** The line on which the value begins, counted from 1. */
     int line();
 
     /** The value for a message. */
@@ -31,16 +31,15 @@ sealed interface Value {
     record Scalar(int line, String text) implements Value {
         private static final int LONGEST_SHOWN = 60;
 
-        /** The same of a rule or an expression, which has to be seen to be understood. */
+        /** Returns a rule or a regular expression for a message, which has to quote it to be understood. */
         String expression() {
             return "'" + PrintableText.line(ProgramOutput.ofAny().shown(text), LONGEST_SHOWN) + "'";
         }
     }
 
-    /** Null, which Traefik takes for a key that is not there. */
+    /** YAML's null, which Traefik treats like a missing key. */
     record Nothing(int line) implements Value {}
 
-    /** A list. */
     record Items(int line, List<Value> values) implements Value {
         public Items {
             values = List.copyOf(values);
@@ -71,12 +70,12 @@ sealed interface Value {
             return get(key).filter(Scalar.class::isInstance).map(Scalar.class::cast);
         }
 
-        /** The list of a key; a single value is a list of those that its commas part. */
+        /** Returns a key's value as a list. A single value is split at its commas. */
         List<Value> list(String key) {
             return get(key).map(Value::asList).orElse(List.of());
         }
 
-        /** The scalars of a list. */
+        /** Returns the scalars in a key's list. */
         List<Scalar> scalars(String key) {
             return list(key).stream()
                     .filter(Scalar.class::isInstance)
@@ -84,7 +83,7 @@ sealed interface Value {
                     .toList();
         }
 
-        /** The mappings of a list. */
+        /** Returns the mappings in a key's list. */
         List<Table> tables(String key) {
             return list(key).stream()
                     .filter(Table.class::isInstance)

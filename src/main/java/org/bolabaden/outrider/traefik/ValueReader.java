@@ -17,12 +17,15 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/** Reads a file as Traefik's own YAML reader does, and says where that would refuse it. */
+/** Reads a file as Traefik's own YAML reader does, and says where Traefik would refuse it. */
 record ValueReader(FileFindings findings) implements YamlComposer.Builder<Value> {
-    // A service takes some 100 values: room for the largest registry.
+    // A service takes some 100 YAML values, so this limit has room for the largest registry.
     private static final int MOST_VALUES = 1_000_000;
 
-    /** The file's mapping, an empty one if it says nothing; empty when it cannot be read, which was told. */
+    /**
+     * Returns the file's top-level mapping, which has no entries for a blank file. If the file cannot be read, adds the
+     * reason to the findings and returns empty.
+     */
     static Optional<Table> read(String text, FileFindings findings) {
         try {
             Value root = new YamlComposer<>(text, new CoreSchema(), MOST_VALUES, new ValueReader(findings))
@@ -77,7 +80,7 @@ record ValueReader(FileFindings findings) implements YamlComposer.Builder<Value>
         return new Table(at.getLine() + 1, entries);
     }
 
-    /** What a mapping says itself goes before what it merges. */
+    /** A mapping's own keys win over the keys that it merges with {@code <<}. */
     private void merge(Value value, Map<String, Entry> into) {
         switch (value) {
             case Table table -> table.entries().forEach(into::putIfAbsent);

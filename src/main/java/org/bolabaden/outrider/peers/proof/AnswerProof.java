@@ -6,27 +6,26 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What comes with a good answer, in {@code Authentication-Info}.
+ * The content of the header {@code Authentication-Info}, which comes with a peer's good answer.
  *
- * @param nonce for the next question
- * @param proof that who answers knows the token; empty: he was not asked to prove it
+ * @param nonce the nonce for the next request
+ * @param proof shows that the answering node knows the token; empty if it was not asked to prove that
  */
 public record AnswerProof(String nonce, Optional<String> proof) {
-    /** The header's name. */
     public static final String HEADER = "Authentication-Info";
 
     private static final Pattern VALUE = Pattern.compile("nonce=\"([^\"]*)\"(?:, proof=\"([^\"]*)\")?");
 
-    /** The header's value. */
+    /** Returns the value of the header {@code Authentication-Info}. */
     public String header() {
         return "nonce=\"" + nonce + '"'
                 + proof.map(text -> ", proof=\"" + text + '"').orElse("");
     }
 
     /**
-     * Reads it.
+     * Parses the header {@code Authentication-Info}.
      *
-     * @return empty: there is none, as in the answers of releases that know no proof
+     * @return empty if it is missing, as in the answers of releases that know no proof
      */
     public static Optional<AnswerProof> read(@Nullable String header) {
         return Optional.ofNullable(header)

@@ -4,18 +4,19 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * What one peer is asked with, and whether its answer is believed, where a token is configured. Immutable and pure.
+ * Decides how a request to one peer is authenticated, and whether its answer is believed, if a token is configured.
+ * Immutable and pure.
  *
- * <p>A peer of this release hands out a nonce, is asked with a proof, and proves itself: its answer is believed, and has the
- * next nonce. One of an earlier release hands out none and wants the token itself. That is sent, and its answer believed, where
- * {@code trusted} says so: over TLS with a certificate that was checked, or where the token has just come from. Whatever else
- * answers is somebody else, and is told nothing.
+ * <p>A peer of this release hands out a nonce, is asked with a proof, and proves itself. Its answer is believed and
+ * carries the next nonce. A peer of an earlier release hands out no nonce and wants the plain token. The token is sent,
+ * and the answer believed, only if {@code trusted} is true: over TLS with a verified certificate, or to an address from
+ * which the token has just come. Any other server counts as a stranger and is sent no secret.
  *
- * @param nonce what it handed out last; empty: nothing, or it is of an earlier release
- * @param earlier whether it was of an earlier release when it answered last
+ * @param nonce the nonce that the peer handed out last; empty if it gave none or runs an earlier release
+ * @param earlier true if the peer ran an earlier release when it last answered
  */
 public record Handshake(Optional<String> nonce, boolean earlier) {
-    /** Nothing is known of it. */
+    /** The state before the first request to a peer. */
     public static final Handshake NEW = new Handshake(Optional.empty(), false);
 
     private static final int OK = 200;
@@ -31,55 +32,55 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
             "its answer does not prove that it knows the token of peers.token_file, so that it may be"
                     + " somebody else's: set the same one there";
 
-    /** What a question is sent with. */
+    /** The credentials that a request to a peer carries. */
     public sealed interface Ask {
-        /** With nothing, to get a nonce. */
+        /** The request carries no credentials, and serves to get a nonce. */
         record Plain() implements Ask {}
 
-        /** With a proof. */
+        /** The request carries a proof of the token. */
         record Proof(Question question) implements Ask {}
 
-        /** With the token itself. */
+        /** The request carries the plain token. */
         record Token() implements Ask {}
     }
 
     /**
-     * What came back.
+     * A peer's reply.
      *
-     * @param nonce that it handed out with a refusal
-     * @param proof that came with a good answer
+     * @param nonce the nonce that the peer handed out with a refusal
+     * @param proof the proof that came with a good answer
      * @param tag the header {@code ETag}
-     * @param body all of an array
+     * @param body must wrap a whole array
      */
     public record Reply(int status, Optional<String> nonce, Optional<AnswerProof> proof, String tag, ByteBuffer body) {}
 
-    /** What is made of it. */
+    /** The decision that follows from a peer's reply. */
     public sealed interface Step {
-        /** What is known of the peer now. */
+        /** The state of the handshake for the next request. */
         Handshake next();
 
-        /** Ask once more, with that. */
+        /** The request is repeated once, with these credentials. */
         record Again(Handshake next, Ask ask) implements Step {}
 
         /**
-         * It is the answer, good or not.
+         * The reply counts as the peer's answer, whatever its status.
          *
-         * @param byToken whether it was sent the token itself
+         * @param byToken true if the peer was sent the plain token
          */
         record Taken(Handshake next, boolean byToken) implements Step {}
 
-        /** It may be anybody's, or the peer does not know us. */
+        /** The reply is rejected: it may come from a stranger, or the peer does not accept this node's token. */
         record Refused(Handshake next, String why) implements Step {}
     }
 
-    /** Who asks whom. */
+    /** The asked node, the key and the random value of one request. */
     public record Call(String node, PeerKey key, String random) {
         private Ask.Proof with(String nonce) {
             return new Ask.Proof(new Question(node, nonce, random));
         }
     }
 
-    /** What to ask it with first. */
+    /** Returns the credentials for the first try of a request. */
     public Ask first(Call call, boolean trusted) {
         if (earlier && trusted) {
             return new Ask.Token();
@@ -88,10 +89,10 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
     }
 
     /**
-     * What to make of a reply.
+     * Decides what follows from a peer's reply.
      *
-     * @param again whether it was asked once more already: that is done once, whatever comes back
-     * @param trusted whether the token itself may be sent there now
+     * @param again true if the request was already repeated, which happens only once
+     * @param trusted true if the plain token may be sent to the peer now
      */
     public Step after(Ask asked, Reply reply, Call call, boolean again, boolean trusted) {
         if (asked instanceof Ask.Proof(Question question) && isProven(reply, question, call.key())) {
@@ -101,7 +102,8 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
         Optional<String> fresh = reply.nonce().or(() -> reply.proof().map(AnswerProof::nonce));
         if (fresh.isPresent()) {
             Handshake next = new Handshake(fresh, false);
-            // The same nonce again: it was not that which was refused.
+            // If the peer hands out the nonce that was just used, it refused the proof and not the nonce, so a second
+            // try is useless.
             boolean known = asked instanceof Ask.Proof(Question question)
                     && question.nonce().equals(fresh.get());
             return again || known

@@ -7,10 +7,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The nonces that this process hands out: the same to all for a minute, and good for one more. With one of them each question is
- * answered once. Who asks seldom, or asked an earlier process, gets a new one and asks again.
+ * The nonces that this process hands out. All peers get the same nonce for a minute, and it stays valid for one more.
+ * Each request is answered only once with it. A peer that asks seldom, or last asked an earlier process, gets a new
+ * nonce and asks again.
  *
- * <p>Time is that since the machine started, so that a clock that is set changes nothing.
+ * <p>Time is measured by the monotonic clock, so setting the system's clock changes nothing.
  */
 public final class Nonces {
     static final Duration ROUND = Duration.ofMinutes(1);
@@ -20,14 +21,17 @@ public final class Nonces {
     private Round current;
     private Round previous;
 
-    /** One minute's nonce, and the random parts of the questions that were answered with it; those of peers alone. */
+    /**
+     * One minute's nonce, and the random values of the requests that were answered with it. Only proven requests are
+     * recorded.
+     */
     private record Round(String nonce, long since, Set<String> answered) {}
 
     /**
-     * Nothing is handed out yet.
+     * Creates the first nonce.
      *
-     * @param nanos a clock that is never set, in nanoseconds
-     * @param random makes texts that nobody guesses
+     * @param nanos a monotonic clock, in nanoseconds
+     * @param random supplies unguessable texts
      */
     public Nonces(LongSupplier nanos, Supplier<String> random) {
         this.nanos = nanos;
@@ -40,13 +44,16 @@ public final class Nonces {
         return new Round(random.get(), now, new HashSet<>());
     }
 
-    /** The one to hand out now. */
+    /** Returns the nonce to hand out now. */
     public synchronized String current() {
         turn();
         return current.nonce();
     }
 
-    /** Whether that question may be answered, which it may once; to be asked of those that are proven alone. */
+    /**
+     * Returns true if the request has a valid nonce and was not answered before. Call this only for requests whose
+     * proof is right.
+     */
     public synchronized boolean take(Question question) {
         turn();
         Round asked = question.nonce().equals(previous.nonce()) ? previous : current;

@@ -11,19 +11,19 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The key that the token of {@code peers.token_file} stands for, and what it proves: HMAC-SHA256 over what must not be exchanged
- * for something else, each part with its length before it. All nodes make the same key of the same token.
+ * The key that is derived from the token of {@code peers.token_file}, and the proofs made with it. A proof is an
+ * HMAC-SHA256 over the parts that an attacker must not replace, each preceded by its length. All nodes derive the same
+ * key from the same token.
  */
 public final class PeerKey {
     private static final String MAC = "HmacSHA256";
     private static final String DERIVATION = "PBKDF2WithHmacSHA256";
     private static final String SALT = "outrider peers";
-    // Whoever listens in a peer's place gets a proof that he can try tokens against. This makes each try as slow as
-    // 10,000,
-    // and takes some 50 ms here, once a token. A token that is random needs none of it.
+    // An attacker who listens in a peer's place gets a proof to try tokens against. These rounds make each try 10,000
+    // times slower, and take some 50 ms once for each token. A random token would not need them.
     private static final int ROUNDS = 10_000;
     private static final int BITS = 256;
-    // What a proof is for: one of a question is none of an answer.
+    // Each proof names its purpose, so that a request's proof is not valid for an answer.
     private static final String QUESTION = "question GET /api/v1/local";
     private static final String ANSWER = "answer GET /api/v1/local";
 
@@ -33,7 +33,7 @@ public final class PeerKey {
         this.key = new SecretKeySpec(key, MAC);
     }
 
-    /** The one of that token. Takes a while. */
+    /** Derives the key from a token. This takes some 50 ms. */
     public static PeerKey of(String token) {
         PBEKeySpec spec = new PBEKeySpec(token.toCharArray(), SALT.getBytes(StandardCharsets.UTF_8), ROUNDS, BITS);
         try {
@@ -45,13 +45,13 @@ public final class PeerKey {
         }
     }
 
-    /** That who asks this knows the token. */
+    /** Returns the proof that the sender of this request knows the token. */
     public String proofOf(Question question) {
         return mac(bytes(QUESTION), bytes(question.node()), bytes(question.nonce()), bytes(question.random()));
     }
 
     /**
-     * That who answers this question so knows the token.
+     * Returns the proof that the sender of this answer to the request knows the token.
      *
      * @param tag the header {@code ETag}
      */
@@ -66,27 +66,27 @@ public final class PeerKey {
                 body);
     }
 
-    /** Whether two proofs are the same; how long it takes tells nothing of them. */
+    /** Compares two proofs in constant time. */
     public static boolean isSame(String expected, String presented) {
         return MessageDigest.isEqual(bytes(expected), bytes(presented));
     }
 
-    /** Whether both are of one token. */
+    /** Returns true if both keys were derived from the same token. */
     boolean isSame(PeerKey other) {
         return MessageDigest.isEqual(key.getEncoded(), other.key.getEncoded());
     }
 
-    /** That the account with that thumbprint belongs to a node that knows the token. */
+    /** Returns the proof that the ACME account with that thumbprint belongs to a node that knows the token. */
     String proofOfAccount(String thumbprint) {
         return mac(bytes("ACME account"), bytes(thumbprint));
     }
 
-    /** A key for another purpose, whose proofs are worthless for this one. */
+    /** Derives a key for another purpose, whose proofs are not valid for this key. */
     PeerKey derived(String purpose, String what, String forKey) {
         return new PeerKey(macOf(bytes(purpose), bytes(what), bytes(forKey)));
     }
 
-    /** 32 bytes by HKDF-SHA256 (RFC 5869), with this key as the salt. */
+    /** Derives 32 bytes by HKDF-SHA256 (RFC 5869), with this key as the salt. */
     byte[] hkdf(byte[] secret, String info) {
         return new PeerKey(hmac().doFinal(secret)).hmac().doFinal(bytes(info + "\1"));
     }

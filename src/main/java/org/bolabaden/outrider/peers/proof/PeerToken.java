@@ -10,8 +10,8 @@ import org.bolabaden.outrider.secret.SecretFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The token that all sidecars share, as this process knows it: read at each question, so that it can be exchanged, and made a
- * key of once. Safe for use by several threads.
+ * The token that all sidecars share. Its file is read at each request, so that it can be replaced; its key is derived
+ * once for each token. Thread-safe.
  */
 public final class PeerToken {
     private static final int LONGEST = 4_096;
@@ -22,9 +22,9 @@ public final class PeerToken {
     private @Nullable Known last;
 
     /**
-     * What is in the file.
+     * The token from the file, and the key that is derived from it.
      *
-     * @param text the token itself
+     * @param text the plain token
      */
     public record Known(String text, PeerKey key) {
         @Override
@@ -34,9 +34,9 @@ public final class PeerToken {
     }
 
     /**
-     * Reads it. Blocks, and for longer when it is a new one.
+     * Reads the token from its file. Blocks, and for longer if the token is new.
      *
-     * @throws IOException when it cannot be read; names the file and not its content
+     * @throws IOException when the file cannot be read; the message names the file and not its content
      */
     public Known read(Path file) throws IOException {
         String text = SecretFile.line(file, LONGEST).strip();
@@ -73,12 +73,12 @@ public final class PeerToken {
         return known.key();
     }
 
-    /** From where it came itself. */
+    /** Returns the record of the addresses from which the plain token was received. */
     public TokenCallers callers() {
         return callers;
     }
 
-    /** A text that nobody guesses. */
+    /** Returns an unguessable random text. */
     public String random() {
         byte[] bytes = new byte[RANDOM_BYTES];
         random.nextBytes(bytes);

@@ -6,11 +6,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What makes one question of a sidecar to another unlike all others.
+ * The values that make one request between sidecars unique.
  *
- * @param node the name of the node that is meant, so that nobody else answers it
- * @param nonce what that node handed out, so that it is answered now and never again
- * @param random what the asker made up for this question, so that an answer to another one is none to this
+ * @param node the name of the asked node, so that no other node answers
+ * @param nonce the value that the asked node handed out, so that the request cannot be replayed later
+ * @param random the asker's value for this request, so that an answer to another request is not valid for it
  */
 public record Question(String node, String nonce, String random) {
     /** The scheme of {@code Authorization} and {@code WWW-Authenticate}. */
@@ -20,19 +20,19 @@ public record Question(String node, String nonce, String random) {
             Pattern.compile(SCHEME + " node=\"([^\"]*)\", nonce=\"([^\"]*)\", random=\"([^\"]*)\", proof=\"([^\"]*)\"");
     private static final Pattern CHALLENGE = Pattern.compile("(?:^|, *)" + SCHEME + " nonce=\"([^\"]*)\"");
 
-    /** A question with what is to prove that its asker may ask it. */
+    /** A request with the proof that its sender knows the token. */
     public record Signed(Question question, String proof) {}
 
-    /** The header {@code Authorization}. */
+    /** Returns the value of the header {@code Authorization} for this request. */
     public String header(PeerKey key) {
         return "%s node=\"%s\", nonce=\"%s\", random=\"%s\", proof=\"%s\""
                 .formatted(SCHEME, node, nonce, random, key.proofOf(this));
     }
 
     /**
-     * Reads that header.
+     * Parses the header {@code Authorization}.
      *
-     * @return empty: there is none, or it is something else
+     * @return empty if the header is missing or has another form
      */
     public static Optional<Signed> read(@Nullable String authorization) {
         return Optional.ofNullable(authorization)
@@ -46,7 +46,7 @@ public record Question(String node, String nonce, String random) {
         return SCHEME + " nonce=\"" + nonce + '"';
     }
 
-    /** The nonce in that header, which may list other schemes too. */
+    /** Returns the nonce in a {@code WWW-Authenticate} header, which may list other schemes too. */
     public static Optional<String> nonceIn(String challenges) {
         return Optional.of(CHALLENGE.matcher(challenges)).filter(Matcher::find).map(found -> found.group(1));
     }

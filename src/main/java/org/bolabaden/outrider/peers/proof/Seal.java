@@ -20,7 +20,7 @@ import javax.crypto.spec.SecretKeySpec;
  * secret, with the question as associated data. A recording stays closed even if the token leaks later.
  */
 public final class Seal {
-    /** Below it stands the fingerprint. */
+    /** The path at which a peer serves a certificate; the fingerprint is appended to it. */
     public static final String PATH = "/api/v1/local/certificates/";
 
     /** The path of the registry, which travels under the same seal. It takes the fingerprint's place in {@link #keyOf}. */
@@ -36,7 +36,7 @@ public final class Seal {
 
     private final KeyPair own;
 
-    /** Makes a fresh key. */
+    /** Generates a fresh X25519 key pair for one exchange. */
     public Seal() {
         try {
             own = KeyPairGenerator.getInstance(CURVE).generateKeyPair();
@@ -45,7 +45,7 @@ public final class Seal {
         }
     }
 
-    /** For the other side. */
+    /** Returns this side's public key in base64, to be sent to the other node. */
     public String publicKey() {
         return Base64.getEncoder().encodeToString(own.getPublic().getEncoded());
     }
@@ -55,7 +55,7 @@ public final class Seal {
         return token.derived("GET " + PATH, fingerprint, askersKey);
     }
 
-    /** The answer: this side's key, a dot, and the sealed text. */
+    /** Seals a text, and returns the answer: this side's public key, a dot, and the sealed text. */
     public String close(String text, PeerKey request, Question question, String askersKey)
             throws GeneralSecurityException {
         byte[] sealed = cipher(Cipher.ENCRYPT_MODE, request, question, askersKey, publicKey())
@@ -64,7 +64,7 @@ public final class Seal {
     }
 
     /**
-     * The text in an answer.
+     * Decrypts the text in a sealed answer.
      *
      * @throws GeneralSecurityException unless a node with the token sealed it for this very question
      */

@@ -9,38 +9,39 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * The addresses from which sidecars of earlier releases ask this one, with the token itself. They want it themselves when they are
- * asked, and who sent it knows it: so it may be sent there, while they go on asking. That is for three of their intervals, which
- * are taken from their last two questions.
+ * Records the addresses from which sidecars of earlier releases send the plain token. Such a sidecar also expects the
+ * plain token, and has shown that it knows it. So the token may be sent to its address while it goes on asking: for
+ * three of its intervals, measured between its last two requests.
  *
- * <p>All addresses on the loopback are one: whoever can listen at one of them can at each.
+ * <p>All loopback addresses count as one, because a program that can listen at one of them can listen at each.
  */
 public final class TokenCallers {
     private static final int MOST = 1_024;
     private static final int MISSED = 3;
-    // The longest peers.interval, and some.
+    // The longest peers.interval, plus a margin.
     private static final Duration LONGEST = Duration.ofSeconds(70);
 
     private final LongSupplier nanos;
     private final Map<InetAddress, Call> calls = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** The last question from an address: with which token, when, and how long after the one before. */
+    /** The last request from an address: its token's key, its time, and the time since the request before. */
     private record Call(PeerKey key, long at, long interval) {}
 
     /**
-     * Nobody has called yet.
+     * Creates an empty record of callers.
      *
-     * @param nanos a clock that is never set, in nanoseconds
+     * @param nanos a monotonic clock, in nanoseconds
      */
     public TokenCallers(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
     /**
-     * A sidecar asked from there, with the right token itself.
+     * Records that a sidecar sent the right plain token from that address.
      *
-     * @param key of that token
-     * @param interval this node's own between two questions: its peers have the same, or one that the next question shows
+     * @param key the key of that token
+     * @param interval this node's polling interval, which is assumed for the peer until its next request shows a longer
+     *     one
      */
     public synchronized void called(InetAddress from, PeerKey key, Duration interval) {
         long now = nanos.getAsLong();
@@ -55,12 +56,12 @@ public final class TokenCallers {
     }
 
     /**
-     * Whether the token may be sent to a peer.
+     * Returns true if the plain token may be sent to a peer.
      *
-     * @param addresses what its host stands for
-     * @param key of the token that would be sent: who knew the last one does not know the next
-     * @param since which calls count, by the clock of this object: none from before the last connection to the peer ended, or from
-     *     before it needed the token no more; empty: all
+     * @param addresses the addresses of the peer's host
+     * @param key the key of the token that would be sent; a caller that knew the previous token need not know this one
+     * @param since only calls after this time count, by {@link #now}: when the last connection to the peer ended, or it
+     *     last answered without the plain token. If empty, all calls count
      */
     public synchronized boolean know(Collection<InetAddress> addresses, PeerKey key, Optional<Long> since) {
         long now = nanos.getAsLong();
@@ -72,7 +73,7 @@ public final class TokenCallers {
                         && since.map(at -> call.at() - at > 0).orElse(true));
     }
 
-    /** The time by which calls are compared. */
+    /** Returns the present time of the clock by which calls are recorded. */
     public long now() {
         return nanos.getAsLong();
     }

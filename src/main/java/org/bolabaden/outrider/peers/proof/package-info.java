@@ -1,8 +1,9 @@
 /**
- * How two sidecars show each other that they know the token of {@code peers.token_file}, without sending it. Who asks
- * gets a nonce from the other, and proves with it that he knows the token; the answer proves the same. {@link
- * org.bolabaden.outrider.peers.proof.TokenCallers} says to whom the token itself may still go: releases before this one know
- * nothing else. All but {@link org.bolabaden.outrider.peers.proof.PeerToken}, which reads the file, is free of I/O.
+ * Lets two sidecars prove to each other that they know the token of {@code peers.token_file}, without sending it. The
+ * asking node gets a nonce from the other and proves its knowledge with it; the answer carries a proof too.
+ * {@link org.bolabaden.outrider.peers.proof.TokenCallers} says to which addresses the plain token may still go, since
+ * earlier releases know no other way. Only {@link org.bolabaden.outrider.peers.proof.PeerToken}, which reads the file,
+ * does I/O.
  *
  * <p>Both sides show an HMAC-SHA256 with a key that PBKDF2 makes of the token:
  *

@@ -14,12 +14,12 @@ public final class ApiAdapter {
 
     /** The API's lists of one protocol. */
     public record Lists(List<JsonNode> routers, List<JsonNode> services, List<JsonNode> middlewares) {
-        /** Of a protocol that has nothing. */
+        /** The lists of a protocol without routers, services or middlewares. */
         public static final Lists EMPTY = new Lists(List.of(), List.of(), List.of());
     }
 
     /**
-     * Reads the lists.
+     * Builds a configuration from the API's lists.
      *
      * @param oldRules see {@link TraefikConfig#oldRules()}
      */

@@ -11,7 +11,8 @@ import java.util.Objects;
 import org.bolabaden.outrider.registry.TraefikVersion;
 
 /**
- * What the dynamic configuration of Traefik may have, read from the table {@code traefik/keys.yaml}, which explains itself.
+ * The keys and types that Traefik's dynamic configuration may have, read from the table {@code traefik/keys.yaml},
+ * which explains itself.
  *
  * <p>Tests compare this description with Traefik's schema and with a real Traefik. A JSON Schema library would be
  * larger than the description.
@@ -21,10 +22,10 @@ public final class DynamicShapes {
     private static final String SINCE = "since ";
     private static final String ANY_NAME = "NAME";
 
-    /** The whole file. */
+    /** The shape of a whole dynamic configuration file. */
     public static final Shape.Mapping FILE = mapping(table("/traefik/keys.yaml"), false);
 
-    /** An entry point, as the API shows it. */
+    /** The shape of an entry point, as the API shows it. */
     static final Shape.Mapping ENTRY_POINT = mapping(table("/traefik/entry-point-keys.yaml"), false);
 
     private DynamicShapes() {}
@@ -54,7 +55,7 @@ public final class DynamicShapes {
         return new Shape.Mapping(keys, mayBeEmpty);
     }
 
-    /** The first one of that name: {@code 3.6.0} of {@code 3.6}. */
+    /** Returns the first release of a version: {@code 3.6.0} for {@code 3.6}. */
     private static TraefikVersion first(String release) {
         boolean whole = release.indexOf('.') != release.lastIndexOf('.');
         return TraefikVersion.parse(whole ? release : release + ".0").orElseThrow();

@@ -8,10 +8,10 @@ import java.util.Optional;
 /** An address at which Traefik listens, and the defaults that it gives to the routers there. */
 public record EntryPoint(String name, KeyTree definition) implements Element {
     /**
-     * The peers whose word about the client's address Traefik believes.
+     * The proxies that Traefik trusts to report the client's address.
      *
      * @param trustedIps addresses and ranges
-     * @param insecure true if it believes every peer
+     * @param insecure true if Traefik trusts every sender
      */
     public record Trust(List<String> trustedIps, boolean insecure) {
         private static Trust of(KeyTree settings) {
@@ -20,13 +20,13 @@ public record EntryPoint(String name, KeyTree definition) implements Element {
         }
     }
 
-    /** The address that it binds, without brackets; empty for all addresses. */
+    /** The address that the entry point binds, without brackets; empty for all addresses. */
     public String host() {
         String address = definition.at("address").text();
         return address.substring(0, Math.max(0, address.lastIndexOf(':'))).replaceAll("[\\[\\]]", "");
     }
 
-    /** The port; 0 if the address has none. */
+    /** The entry point's port; 0 if its address has none. */
     public int port() {
         return portOf(definition.at("address").text());
     }
@@ -55,7 +55,10 @@ public record EntryPoint(String name, KeyTree definition) implements Element {
         return definition.at("http", "tls").exists();
     }
 
-    /** The name of the TLS options that such routers get, as written, or {@code default}; empty without default TLS. */
+    /**
+     * The name of the TLS options for routers without TLS settings, as written, or {@code default}; empty if the entry
+     * point has no TLS.
+     */
     public Optional<String> tlsOptions() {
         String options = definition.at("http", "tls", "options").text();
         return tls() ? Optional.of(options.isEmpty() ? TlsOptions.DEFAULT : options) : Optional.empty();
@@ -67,7 +70,7 @@ public record EntryPoint(String name, KeyTree definition) implements Element {
         return target.exists() ? Optional.of(target.at("to").text()) : Optional.empty();
     }
 
-    /** Whose {@code X-Forwarded-*} headers are kept. */
+    /** The senders whose {@code X-Forwarded-*} headers Traefik keeps. */
     public Trust forwardedHeaders() {
         return Trust.of(definition.at("forwardedHeaders"));
     }
@@ -77,7 +80,7 @@ public record EntryPoint(String name, KeyTree definition) implements Element {
         return definition.at("forwardedHeaders", "notAppendXForwardedFor").exists();
     }
 
-    /** Whose PROXY header is believed. */
+    /** The senders whose PROXY header Traefik believes. */
     public Trust proxyProtocol() {
         return Trust.of(definition.at("proxyProtocol"));
     }

@@ -47,7 +47,10 @@ public final class FileAdapter {
         }
     }
 
-    /** Stands for a file that Outrider cannot open, although Traefik may: it may protect every host. */
+    /**
+     * Returns the configuration that stands for a file which Outrider cannot open, although Traefik may. Such a file
+     * may protect every host.
+     */
     public static TraefikConfig unopened(String fileName) {
         return unreadable(fileName, List.of("PathPrefix(`/`)"));
     }
@@ -115,7 +118,7 @@ public final class FileAdapter {
 
     /** The rule for a host such as {@code app.{{ env "DOMAIN" }}}, whatever the template puts in. */
     private static String anyValue(String host) {
-        // An action that is not closed may stand for all that follows it.
+        // A template action that is not closed may stand for all the text that follows it.
         return Stream.of(ACTION.matcher(host)
                         .replaceAll("\n")
                         .replaceFirst("(?s)\\{\\{.*", "\n")

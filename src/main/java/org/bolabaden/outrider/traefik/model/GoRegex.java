@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Whether Go would take a regular expression, as far as Java can tell. */
+/** Checks whether Go would accept a regular expression, as far as Java can tell. */
 public final class GoRegex {
-    // Go has neither looks ahead or behind, nor atomic groups, nor references back.
+    // Go's regular expressions have no lookahead, lookbehind, atomic groups or back references.
     private static final Pattern BEYOND_GO = Pattern.compile("(?<!\\\\)(\\\\\\\\)*(\\(\\?(=|!|<=|<!|>)|\\\\[1-9])");
 
     private GoRegex() {}
 
-    /** What is wrong with it. */
+    /** Returns why Go would refuse the regular expression; empty if no fault is found. */
     public static Optional<String> fault(String regex) {
         if (BEYOND_GO.matcher(regex).find()) {
             return Optional.of("has a look-around, an atomic group or a back reference, which Go does not have");

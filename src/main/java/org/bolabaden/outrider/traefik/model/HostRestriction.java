@@ -17,7 +17,7 @@ record HostRestriction(String host) {
         return rest.equals(ALWAYS) ? name : new Rule.All(List.of(name, rest));
     }
 
-    /** What the rule still asks of a request once its host is known. */
+    /** Returns the conditions of the rule that remain once the request's host is known. */
     private Rule remainder(Rule rule) {
         return switch (rule.reach(host)) {
             case ALL -> ALWAYS;

@@ -67,13 +67,13 @@ public record KeyTree(JsonNode node) {
      * @param known separated by spaces
      */
     public List<String> beyond(String known) {
-        List<String> words = List.of(known.toLowerCase(Locale.ROOT).split(" "));
+        List<String> knownKeys = List.of(known.toLowerCase(Locale.ROOT).split(" "));
         return keys().stream()
-                .filter(key -> !words.contains(key.toLowerCase(Locale.ROOT)) && at(key).exists())
+                .filter(key -> !knownKeys.contains(key.toLowerCase(Locale.ROOT)) && at(key).exists())
                 .toList();
     }
 
-    /** Names no value: a definition may hold passwords and keys. */
+    /** Lists only the keys, because the values may hold passwords and private keys. */
     @Override
     public String toString() {
         return keys().toString();

@@ -10,7 +10,7 @@ public final class LabelAdapter {
     /** The provider's name. */
     public static final String PROVIDER = "docker";
 
-    // More than any label of Traefik has.
+    // No label of Traefik has this many dot-separated keys.
     private static final int MOST_KEYS = 12;
 
     private LabelAdapter() {}

@@ -8,13 +8,13 @@ import java.util.Set;
 import org.bolabaden.outrider.traefik.model.Rule.Answer;
 import org.bolabaden.outrider.traefik.model.Rule.Matcher;
 
-/** What a single matcher of Traefik 3 says about a host or a path. */
+/** Evaluates a single matcher of Traefik 3 for a host or a path. */
 final class Matchers {
     private static final Set<String> OF_NAMES = Set.of("host", "hostsni");
     private static final Set<String> OF_HOST_PATTERNS = Set.of("hostregexp", "hostsniregexp");
     private static final Set<String> OF_PATHS = Set.of("path", "pathprefix", "pathregexp");
 
-    // The memory that compiling takes grows with the square of the length.
+    // Patterns are limited because the memory for compiling one grows with the square of its length.
     private static final int LONGEST_PATTERN = 4_096;
 
     private Matchers() {}
@@ -37,7 +37,10 @@ final class Matchers {
         }
     }
 
-    /** RE2/J never ends when it folds the case of some letters beyond ASCII. A pattern that is not compiled perhaps matches. */
+    /**
+     * RE2/J never ends when it folds the case of some letters beyond ASCII. A pattern that is not compiled counts as a
+     * possible match.
+     */
     private static boolean isSafeToCompile(String pattern) {
         boolean beyondAscii = pattern.contains("\\x{") || pattern.chars().anyMatch(c -> c > 0x7f);
         return pattern.length() <= LONGEST_PATTERN && !(beyondAscii && pattern.contains("(?"));

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** A middleware. */
+/** A middleware of Traefik with its definition. */
 public record Middleware(Protocol protocol, String name, KeyTree definition) implements Element {
     /** The type of a middleware or service whose definition was not found. */
     public static final String UNKNOWN = "unknown";
 
-    // Types that only change or count requests.
+    // The middleware types that only change or count requests, and so keep no client out.
     private static final Set<String> NOT_GUARDS = Set.of(
             "addprefix",
             "buffering",
@@ -47,17 +47,17 @@ public record Middleware(Protocol protocol, String name, KeyTree definition) imp
         return definition.at(type());
     }
 
-    /** Returns true if it may keep a client out: a login, an address list, a plugin or anything unknown. */
+    /** Returns true if the middleware may keep a client out: a login, an address list, a plugin or anything unknown. */
     public boolean guards() {
         return !NOT_GUARDS.contains(type());
     }
 
-    /** Returns true if it answers with a redirect. */
+    /** Returns true if the middleware answers with a redirect. */
     public boolean redirects() {
         return type().equals("redirectregex") || type().equals("redirectscheme");
     }
 
-    /** Returns true if what comes after it may see another path than the client sent. */
+    /** Returns true if later middlewares and the service may see another path than the client sent. */
     public boolean rewritesPath() {
         return type().matches("addprefix|stripprefix(regex)?|replacepath(regex)?");
     }

@@ -19,14 +19,14 @@ public record Passage(List<Router> routers, List<Step> steps, List<TraefikServic
     }
 
     /**
-     * One middleware on the way.
+     * One middleware that a request passes.
      *
      * @param owner the name of the entry point, router or service that lists it
      * @param listedAs the full name in that list: the middleware's own, or that of the outermost chain around it
      */
     public record Step(Middleware middleware, Source source, String owner, String listedAs) {}
 
-    /** The middlewares in order. */
+    /** The middlewares in the order in which the request passes them. */
     public List<Middleware> middlewares() {
         return steps.stream().map(Step::middleware).toList();
     }

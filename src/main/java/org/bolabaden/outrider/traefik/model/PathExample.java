@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.traefik.model;
 
 /**
- * Makes a path that a regular expression takes, of its first alternatives and as few repetitions as it allows: of {@code
- * ^/(api|v[12])/.+} that is {@code /api/a}. Whoever uses it looks whether it is really taken: not all that can be written is
- * understood. Pure.
+ * Makes an example path for a regular expression, from its first alternatives and as few repetitions as it allows:
+ * {@code ^/(api|v[12])/.+} gives {@code /api/a}. Not every construct is understood, so the caller must check that the
+ * path matches. Pure.
  */
 final class PathExample {
     private static final int LONGEST = 1000;
@@ -15,7 +15,7 @@ final class PathExample {
         this.pattern = pattern;
     }
 
-    /** One for an expression that is well formed. */
+    /** Returns an example path for a well-formed regular expression. */
     static String of(String pattern) {
         String example = new PathExample(pattern).alternatives();
         return example.startsWith("/") ? example : "/" + example;
@@ -70,7 +70,7 @@ final class PathExample {
         return negated ? "a" : first;
     }
 
-    /** Perhaps with a name, or with nothing but flags: {@code (?P<name>a)}, {@code (?i:a)}, {@code (?i)}. */
+    /** Reads a group, which may have a name or only flags: {@code (?P<name>a)}, {@code (?i:a)}, {@code (?i)}. */
     private String group() {
         if (takes('?')) {
             while (at < pattern.length() && ":>)".indexOf(pattern.charAt(at)) < 0) {

@@ -3,9 +3,11 @@ package org.bolabaden.outrider.traefik.model;
 /** Which of one host's requests a rule takes. */
 public enum Reach {
     NOTHING,
-    /** Those for some paths. */
+    /** The rule takes the requests for some paths. */
     PATHS,
-    /** Those that meet another condition, such as an address, a header or a method. */
+    /**
+     * The rule takes the requests that meet a condition other than the path, such as an address, a header or a method.
+     */
     SOME,
     ALL;
 

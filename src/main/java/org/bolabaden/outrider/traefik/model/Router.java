@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A router.
+ * A router of Traefik with its definition.
  *
  * @param name with its provider, as Traefik lists it: {@code websecure-shop@docker}
  * @param shortName without the entry point that Traefik puts in front when it splits a router: {@code shop@docker}
@@ -38,7 +38,7 @@ public record Router(Protocol protocol, String name, String shortName, KeyTree d
         return definition.at("rule").text();
     }
 
-    /** Why {@link #rule()} is empty. */
+    /** Returns why the router's rule could not be read; empty if it could. */
     public Optional<String> ruleFault() {
         try {
             var _ = readRule(definition, Rule.Syntax.V3);
@@ -68,7 +68,7 @@ public record Router(Protocol protocol, String name, String shortName, KeyTree d
                 : Optional.empty();
     }
 
-    /** Returns true if it has TLS options other than the default ones. */
+    /** Returns true if the router has TLS options other than the default ones. */
     public boolean hasOwnTlsOptions() {
         return tlsOptions()
                 .filter(options -> !options.equals(TlsOptions.DEFAULT))

@@ -17,25 +17,25 @@ public sealed interface Rule {
     enum Syntax {
         V2,
         V3,
-        /** Not known: a matcher that looks like one of Traefik 2 is translated. */
+        /** The syntax is unknown, so a matcher that looks like one of Traefik 2 is translated. */
         EITHER
     }
 
     /** Whether a rule takes a request. */
     enum Answer {
         NO,
-        /** That depends on more than host and path. */
+        /** The answer depends on more than the request's host and path. */
         PERHAPS,
         YES
     }
 
-    /** All parts must match. */
+    /** A rule that matches if all its parts match. */
     record All(List<Rule> parts) implements Rule {}
 
-    /** One part must match. */
+    /** A rule that matches if any of its parts matches. */
     record Any(List<Rule> parts) implements Rule {}
 
-    /** The part must not match. */
+    /** A rule that matches if its part does not. */
     record Not(Rule part) implements Rule {}
 
     /**
@@ -50,7 +50,6 @@ public sealed interface Rule {
             return new Matcher(name, List.copyOf(arguments), Matchers.compile(name, arguments.getFirst()));
         }
 
-        /** The first argument. */
         public String argument() {
             return arguments.getFirst();
         }
@@ -131,7 +130,10 @@ public sealed interface Rule {
         return reach(host) != Reach.NOTHING;
     }
 
-    /** What the rule takes of an arbitrary host: more than nothing for a catch-all, or for a rule about paths alone. */
+    /**
+     * Returns the rule's reach for an arbitrary host. It is more than nothing for a catch-all, or for a rule about
+     * paths alone.
+     */
     default Reach reachOfAnyHost() {
         return reach("no-such-host.invalid");
     }

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * what Traefik 3 refuses. In lenient mode it accepts any matcher, so that it reads the rules of older and newer releases too.
  */
 final class RuleParser {
-    // Deeper than any real rule, and far from the end of the stack.
+    // The limit on nesting is deeper than any real rule, and far from a stack overflow.
     private static final int DEEPEST = 100;
     private static final String GO_ESCAPES = "abfnrtvxuU01234567";
     private static final Pattern NAME_LIKE =
@@ -119,7 +119,7 @@ final class RuleParser {
         return arguments;
     }
 
-    /** A Go string: literal in backticks, with escapes in double quotes. */
+    /** Reads a Go string, which is literal in backticks and has escapes in double quotes. */
     private String quoted() {
         skipBlanks();
         char quote = at < text.length() ? text.charAt(at) : ' ';

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.traefik.model;
 import java.util.Map;
 import org.bolabaden.outrider.registry.TraefikVersion;
 
-/** What a value of the dynamic configuration may be. */
+/** The type that a value of Traefik's dynamic configuration must have. */
 public sealed interface Shape {
     /**
      * A mapping whose keys are known.
@@ -12,7 +12,7 @@ public sealed interface Shape {
      * @param mayBeEmpty whether it may be {@code {}} or {@code true}: any other that is empty makes Traefik refuse the file
      */
     record Mapping(Map<String, Shape> keys, boolean mayBeEmpty) implements Shape {
-        /** The same, which may be empty. */
+        /** Returns a copy of this shape that allows an empty mapping. */
         public Mapping orEmpty() {
             return new Mapping(keys, true);
         }
@@ -24,13 +24,13 @@ public sealed interface Shape {
     /** A list of mappings. */
     record Many(Mapping each) implements Shape {}
 
-    /** What a key may be since a release of Traefik; an earlier one does not know the key. */
+    /** The shape of a key that was added in a release of Traefik. Earlier releases do not know the key. */
     record Since(TraefikVersion release, Shape shape) implements Shape {}
 
-    /** Anything: what only a plugin knows. */
+    /** Any value is allowed, such as the settings of a plugin. */
     record Any() implements Shape {}
 
-    /** A value without parts. */
+    /** A scalar value, or a list of texts. */
     enum Plain implements Shape {
         TEXT("text"),
         TEXTS("a list of texts"),

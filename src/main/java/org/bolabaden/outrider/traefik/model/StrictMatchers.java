@@ -24,7 +24,7 @@ final class StrictMatchers {
 
     private StrictMatchers() {}
 
-    /** The name as Traefik's manual spells it. */
+    /** Returns a matcher's name as Traefik's manual spells it. */
     static String spelling(String name) {
         return Stream.concat(HTTP.stream(), TCP.stream())
                 .filter(name::equalsIgnoreCase)

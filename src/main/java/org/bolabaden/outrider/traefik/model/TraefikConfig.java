@@ -8,7 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What a Traefik has at one time, or what one source gives to it. All maps are by full name, in the order of the names.
+ * Traefik's configuration at one time, or the part of it that one source defines. All maps are by full name, in the
+ * order of the names.
  *
  * @param entryPoints known from the API alone
  * @param tlsOptions known from files alone
@@ -43,7 +44,10 @@ public record TraefikConfig(
         return protocol == Protocol.HTTP ? http : tcp;
     }
 
-    /** Both configurations together. Of two elements with one name this one's counts, as the first file's does in Traefik. */
+    /**
+     * Merges two configurations. Where two elements have one name this configuration wins, as the first file does in
+     * Traefik.
+     */
     public TraefikConfig with(TraefikConfig other) {
         return new TraefikConfig(
                 merged(entryPoints, other.entryPoints),
@@ -55,7 +59,7 @@ public record TraefikConfig(
                 oldRules.or(other::oldRules));
     }
 
-    /** Adds what only the files know to what the API shows. */
+    /** Adds the TLS options and the list of unreadable files, which only the files show, to the API's configuration. */
     public TraefikConfig withTlsOptionsOf(TraefikConfig files) {
         return new TraefikConfig(entryPoints, http, tcp, files.tlsOptions, files.unreadableFiles, oldRules);
     }
@@ -70,7 +74,7 @@ public record TraefikConfig(
                         || http.services().containsKey(service));
     }
 
-    /** Of two elements with one name the first counts. */
+    /** Indexes elements by name. If two have one name, the first counts. */
     static <E extends Element> Map<String, E> byName(Stream<E> elements) {
         Map<String, E> named = new TreeMap<>();
         elements.forEach(element -> named.putIfAbsent(element.name(), element));

@@ -12,7 +12,10 @@ public record TraefikService(Protocol protocol, String name, KeyTree definition)
         return new TraefikService(protocol, name, KeyTree.MISSING);
     }
 
-    /** In lower case, such as {@code loadbalancer} or {@code weighted}; {@code internal} for Traefik's own; else {@code unknown}. */
+    /**
+     * The service's type in lower case, such as {@code loadbalancer} or {@code weighted}; {@code internal} for
+     * Traefik's own services; else {@code unknown}.
+     */
     public String type() {
         List<String> kinds = definition.beyond(UnknownKeys.STATUS_FIELDS + " middlewares");
         if (kinds.size() == 1) {

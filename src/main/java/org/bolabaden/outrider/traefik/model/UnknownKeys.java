@@ -17,7 +17,10 @@ final class UnknownKeys {
 
     private UnknownKeys() {}
 
-    /** Of an element of the dynamic configuration, such as one of {@code http} and {@code routers}. */
+    /**
+     * Returns the unknown keys of an element of the dynamic configuration, whose section and kind are such as
+     * {@code http} and {@code routers}.
+     */
     static List<String> of(KeyTree definition, String section, String kind) {
         Shape.Mapping kinds =
                 (Shape.Mapping) Objects.requireNonNull(DynamicShapes.FILE.keys().get(section));

@@ -11,7 +11,8 @@ import org.bolabaden.outrider.traefik.model.Rule.Syntax;
  * names, is always translated. A form that both have with different meanings is translated as the syntax says.
  */
 record V2Translation(Syntax syntax) {
-    // {name} or {name:pattern}, where the pattern may have counts in braces. Not the braces of \p{L} or \x{ff}.
+    // Matches a placeholder of Traefik 2: {name} or {name:pattern}, where the pattern may have counts in braces. It
+    // does not match the braces of \p{L} or \x{ff}.
     private static final Pattern PLACEHOLDER =
             Pattern.compile("(?<!\\\\[pPx])\\{[A-Za-z_][A-Za-z0-9_-]*+(?::((?:[^{}]++|\\{[^{}]*+})*+))?}");
 
@@ -41,7 +42,7 @@ record V2Translation(Syntax syntax) {
         if (isTemplate(host)) {
             return matcher(name, "(?i)^" + regex(host, "[^.]+") + "$");
         }
-        // Traefik 2 ignores case here, and Traefik 3 does not.
+        // Traefik 2 ignores case in host patterns, and Traefik 3 does not.
         return matcher(name, syntax == Syntax.EITHER ? "(?i)" + host : host);
     }
 
@@ -80,7 +81,7 @@ record V2Translation(Syntax syntax) {
         return old.arguments().size() == 2 ? Matcher.of(name, old.arguments()) : untranslated(old);
     }
 
-    /** Unlike other matchers, this one needs all its arguments to match. */
+    /** Translates {@code Query}, which unlike other matchers needs all its arguments to match. */
     private static Rule query(Matcher old) {
         if (!old.arguments().stream().allMatch(pair -> pair.matches("[^={]+=[^{]+"))) {
             throw untranslatable("a Query without a fixed value");
