@@ -9,20 +9,20 @@ import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Service;
 
 /**
- * What one node's Traefik has behind its routers: one container, or several that are alike. It may be reached by several services,
- * which come and go together.
+ * The containers behind some routers of one node's Traefik: a single container, or several replicas. Several of
+ * Outrider's services may lead to them, and these come and go together.
  *
- * @param name of its service in Traefik, without the provider
- * @param routers that lead to it, with their provider
- * @param services that visitors reach it by
+ * @param name the name of its service in Traefik, without the provider
+ * @param routers the routers that lead to it, with their provider
+ * @param services the services by which visitors reach it
  */
 public record Application(String name, List<String> routers, List<String> services) {
     private record Parts(TreeSet<String> routers, TreeSet<String> services) {}
 
-    /** Those that a node has. Pure. */
-    public static List<Application> of(NodeOffers word, NodeName node, Registry running) {
+    /** Returns the applications behind the routes that a node offers. Pure. */
+    public static List<Application> of(NodeOffers offers, NodeName node, Registry running) {
         TreeMap<String, Parts> all = new TreeMap<>();
-        for (OfferedRoute route : word.routes()) {
+        for (OfferedRoute route : offers.routes()) {
             running.services().values().stream()
                     .filter(service -> isServedBy(service, route, node))
                     .forEach(service -> {

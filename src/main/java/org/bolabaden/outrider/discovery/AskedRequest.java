@@ -9,14 +9,14 @@ import org.bolabaden.outrider.traefik.model.Rule;
 import org.bolabaden.outrider.traefik.model.Rule.Answer;
 
 /**
- * A request that an operator asks about. It is a GET without headers that rules ask for. Pure.
+ * A request that an operator asks about. It is taken for a GET without any of the headers that rules ask for. Pure.
  *
- * @param schemes the one that was written, or else HTTPS and then HTTP
+ * @param schemes the scheme that the operator wrote, or else HTTPS and then HTTP
  * @param query its parameters, each as {@code key=value}
  */
 record AskedRequest(List<EdgeScheme> schemes, String host, String path, List<String> query) {
 
-    /** Reads {@code example.org/api?view=raw}, with or without a scheme and a port. */
+    /** Parses a request such as {@code example.org/api?view=raw}, with or without a scheme and a port. */
     static AskedRequest of(String text) {
         List<EdgeScheme> written = Stream.of(EdgeScheme.values())
                 .filter(scheme -> text.startsWith(scheme.word() + "://"))
@@ -31,7 +31,7 @@ record AskedRequest(List<EdgeScheme> schemes, String host, String path, List<Str
                 parts.length == 1 ? List.of() : List.of(parts[1].split("&", -1)));
     }
 
-    /** Whether the rule takes it. A rule about the client's address perhaps does. */
+    /** Returns whether the rule takes this request. A condition on the client's address gives {@code PERHAPS}. */
     Answer by(Rule rule) {
         return switch (rule) {
             case Rule.All all ->

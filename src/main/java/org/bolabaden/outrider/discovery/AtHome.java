@@ -5,11 +5,11 @@ import java.util.List;
 /**
  * A router of this node that the other nodes do not serve.
  *
- * @param router with its provider
- * @param rule as it is written
- * @param reason why, for people
- * @param hosts that it names; empty: it names none, or does not work
- * @param atDoors what the other nodes are told of it, where it takes visitors
+ * @param router its name, with its provider
+ * @param rule its rule as written
+ * @param reason why it is not shared, for the user
+ * @param hosts the hosts that it names; empty if it names none or does not work
+ * @param atDoors its description for the other nodes, if it listens at an entry point for visitors
  */
 public record AtHome(
         String router, String rule, String reason, List<String> hosts, List<NodeOffers.HomeRouter> atDoors) {

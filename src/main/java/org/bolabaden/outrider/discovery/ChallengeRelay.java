@@ -25,42 +25,45 @@ import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.traefik.ChallengeRouters;
 
 /**
- * Answers an authority's HTTP-01 challenge for whichever node has asked for the certificate: DNS leads the authority to any of them.
+ * Answers a certificate authority's HTTP-01 challenge on behalf of the node that ordered the certificate, since DNS may
+ * lead the authority to any node.
  *
- * <p>Everybody can reach it through Traefik. So it has a listener of its own, on which there is nothing else, asks the nodes' edges
- * alone, and hands on nothing but what has the form of an answer to that very challenge.
+ * <p>Any client on the internet can reach the relay through Traefik. So it has a listener that serves nothing else,
+ * asks only the nodes' edges, and passes on only a text that has the form of an answer to that very challenge.
  */
 final class ChallengeRelay implements AutoCloseable {
     private static final Pattern CHALLENGE =
             Pattern.compile(Pattern.quote(ChallengeRouters.PATH) + "([A-Za-z0-9_-]{16,128})");
-    // RFC 8555, 8.1: behind the token stands the SHA-256 of the account's key.
+    // In a challenge's answer the token is followed by the SHA-256 of the account's key (RFC 8555, 8.1).
     private static final String THUMBPRINT = "\\.[A-Za-z0-9_-]{43}";
     private static final Duration DEADLINE = Duration.ofSeconds(3);
     private static final int LONGEST_ANSWER = 512;
-    // Forty names of three nodes, each asked from several places at once. Each question holds a descriptor.
-    private static final int MOST_QUESTIONS = 1_000;
+    // The limit has room for forty names of three nodes, each validated from several places at once. Each request holds
+    // a file descriptor.
+    private static final int MOST_REQUESTS = 1_000;
     private static final int IDLE_SECONDS = 10;
-    // The next one is usually that of api.agent_check.
+    // The relay listens ten ports above the API, because the very next port is usually that of api.agent_check.
     private static final int ABOVE_API = 10;
     private static final int LAST_PORT = 65_535;
 
     private final Vertx vertx;
     private final HttpCaller caller;
-    private final AtomicInteger questions = new AtomicInteger();
+    private final AtomicInteger openRequests = new AtomicInteger();
     private volatile List<URI> edges = List.of();
     private Optional<HttpServer> server = Optional.empty();
 
-    /** Listens nowhere yet. It is for the loop of those who look, not of those who decide. */
+    /** Creates the relay without listening yet. Pass the Vert.x of the HTTP interface, not that of the stages. */
     ChallengeRelay(Vertx vertx) {
         this.vertx = vertx;
         this.caller = new HttpCaller(vertx, DEADLINE, LONGEST_ANSWER);
     }
 
     /**
-     * Answers for these nodes from now on, ten ports above the API's, or at any other if that is taken.
+     * Answers challenges for these nodes from now on. The relay listens ten ports above the API, or at any free port if
+     * that one is taken.
      *
-     * @param nodes their edges for plain HTTP, this node's too
-     * @return its port
+     * @param nodes the nodes' edges for plain HTTP, including this node's
+     * @return the relay's port
      */
     synchronized int open(Endpoint api, List<URI> nodes) throws IOException, InterruptedException {
         edges = List.copyOf(nodes);
@@ -89,23 +92,24 @@ final class ChallengeRelay implements AutoCloseable {
             response.end();
         } else if (!challenge.matches() || !HostName.isValid(host)) {
             response.setStatusCode(404).end();
-        } else if (questions.get() >= MOST_QUESTIONS) {
+        } else if (openRequests.get() >= MOST_REQUESTS) {
             response.setStatusCode(503).putHeader("Retry-After", "3").end();
         } else {
             String token = challenge.group(1);
-            // A container may ask for certificates itself, as mail servers do.
+            // If no Traefik has the token, the containers are asked: one may order certificates itself, as mail servers
+            // do.
             askAll(host, token, ChallengeRouters.OF_TRAEFIK)
-                    .recover(nobody -> askAll(host, token, "container"))
+                    .recover(notFound -> askAll(host, token, "container"))
                     .onSuccess(response::end)
-                    .onFailure(nobody -> response.setStatusCode(404).end());
+                    .onFailure(notFound -> response.setStatusCode(404).end());
         }
     }
 
-    /** The first answer that is one: a dead node holds nobody up. */
-    private Future<String> askAll(String host, String token, String whose) {
+    /** Asks all nodes and returns the first valid answer, so that a dead node causes no delay. */
+    private Future<String> askAll(String host, String token, String answerer) {
         Promise<String> first = Promise.promise();
         Future.join(edges.stream()
-                        .map(edge -> ask(edge, host, token, whose).andThen(answer -> {
+                        .map(edge -> ask(edge, host, token, answerer).andThen(answer -> {
                             if (answer.succeeded() && answer.result().matches(token + THUMBPRINT)) {
                                 first.tryComplete(answer.result());
                             }
@@ -115,14 +119,14 @@ final class ChallengeRelay implements AutoCloseable {
         return first.future();
     }
 
-    private Future<String> ask(URI edge, String host, String token, String whose) {
+    private Future<String> ask(URI edge, String host, String token, String answerer) {
         RequestOptions request = HttpCaller.request(HttpMethod.GET, edge.resolve(ChallengeRouters.PATH + token))
                 .putHeader("Host", host)
                 .putHeader(Hops.HEADER, Hops.LAST)
-                .putHeader(ChallengeRouters.HEADER, whose);
-        questions.incrementAndGet();
+                .putHeader(ChallengeRouters.HEADER, answerer);
+        openRequests.incrementAndGet();
         return caller.send(request, "", new HttpClientOptions())
-                .andThen(done -> questions.decrementAndGet())
+                .andThen(done -> openRequests.decrementAndGet())
                 .map(answer -> answer.status() == 200 ? answer.body().strip() : "");
     }
 

@@ -10,7 +10,10 @@ import org.bolabaden.outrider.traefik.model.Rule;
 final class CheckPath {
     private CheckPath() {}
 
-    /** Empty where a check might miss the route, and would then take its container for absent. */
+    /**
+     * Returns the path for the route's check; empty if a check might miss the route, and so take its container for
+     * absent.
+     */
     static Optional<String> of(Rule rule, String host) {
         return rule.examplePath(host).filter(path -> answer(rule, host, path) == Rule.Answer.YES);
     }

@@ -14,16 +14,17 @@ import org.bolabaden.outrider.traefik.model.Rule;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
- * What this node's labels say of the copies of each host. The word of one router holds for all routers of its hosts. Pure.
+ * The setting for copies that this node's labels give each host. One router's setting holds for all routers of its
+ * hosts. Pure.
  *
- * @param said the strictest word for each host that has one
- * @param kept why a host stays at home
+ * @param said the strictest setting of each host that has one
+ * @param kept why a host is not shared with other nodes
  */
 record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
     static CopiesLabels of(TraefikConfig config, DiscoveryRules rules) {
         CopiesLabels labels = new CopiesLabels(new HashMap<>(), new HashMap<>());
         boolean anySays = config.http().middlewares().values().stream()
-                .anyMatch(middleware -> word(middleware).findAny().isPresent());
+                .anyMatch(middleware -> settingOf(middleware).findAny().isPresent());
         ChainResolver chains = new ChainResolver(config);
         for (Router router : config.http().routers().values()) {
             if (rules.ownRouters().contains(router.shortName())) {
@@ -34,9 +35,9 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
                 // As with any header, the last middleware wins: a router overrules its entry point.
                 chains.passages(router, "")
                         .forEach(passage -> passage.middlewares().stream()
-                                .flatMap(CopiesLabels::word)
+                                .flatMap(CopiesLabels::settingOf)
                                 .reduce((earlier, later) -> later)
-                                .ifPresent(word -> labels.take(router, word)));
+                                .ifPresent(setting -> labels.take(router, setting)));
             }
         }
         return labels;
@@ -46,13 +47,13 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
         return said.getOrDefault(host, Copies.UNSAID);
     }
 
-    /** Why no other node may serve the host by this node's containers; empty: they may. */
+    /** Returns why other nodes must not pass the host's requests to this node's containers; empty if they may. */
     Optional<String> whyAtHome(String host) {
         return Optional.ofNullable(kept.get(host));
     }
 
-    private void take(Router router, String word) {
-        Optional<Copies> copies = Copies.of(word);
+    private void take(Router router, String setting) {
+        Optional<Copies> copies = Copies.of(setting);
         String label = "the router " + router.shortName() + " sets " + Copies.HEADER;
         if (copies.isEmpty()) {
             keep(router, label + " to an unknown word, expected pool, one-at-a-time or this-node-only");
@@ -71,11 +72,11 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
         return router.rule().map(Rule::hosts).orElse(Set.of());
     }
 
-    private static Stream<String> word(Middleware middleware) {
+    private static Stream<String> settingOf(Middleware middleware) {
         return Stream.of(middleware
                         .definition()
                         .at("headers", "customRequestHeaders", Copies.HEADER)
                         .text())
-                .filter(word -> !word.isEmpty());
+                .filter(setting -> !setting.isEmpty());
     }
 }

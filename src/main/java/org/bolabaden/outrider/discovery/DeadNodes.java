@@ -13,8 +13,8 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Tells a dead node from one whose Outrider alone has stopped. The proxies of such a node serve on, so it keeps its names. A silent node
- * is dead when two connections in a row to its Traefik have failed. Never blocks; any thread.
+ * Tells a dead node from one whose Outrider alone has stopped. The proxies of such a node serve on, so it keeps its
+ * names. A silent node is dead when two connections in a row to its Traefik have failed. Thread-safe, and never blocks.
  */
 final class DeadNodes {
     private static final int FALL = 2;
@@ -28,9 +28,10 @@ final class DeadNodes {
     private final Runnable changed;
 
     /**
-     * Where a node shows that it lives.
+     * The address at which a connection shows that a node is alive.
      *
-     * @param hostOnly whether a refusal is a sign of life too: the node has no Traefik, and this is its Outrider's port
+     * @param hostOnly true if a refused connection is a sign of life too: the node has no Traefik, and this is its
+     *     Outrider's port
      */
     record Sign(Endpoint address, boolean hostOnly) {}
 
@@ -46,9 +47,9 @@ final class DeadNodes {
     }
 
     /**
-     * Begins with the deaths that an earlier process knew.
+     * Starts with the dead nodes that an earlier process knew.
      *
-     * @param changed is run when a connection has changed them
+     * @param changed is run when a connection has changed the set of dead nodes
      */
     DeadNodes(Map<NodeName, Instant> known, InstantSource clock, Runnable changed) {
         this.dead = new HashMap<>(known);
@@ -56,15 +57,15 @@ final class DeadNodes {
         this.changed = changed;
     }
 
-    /** Each with its last sign of life. */
+    /** Returns the dead nodes, each with the time of its last sign of life. */
     synchronized Map<NodeName, Instant> all() {
         return Map.copyOf(dead);
     }
 
     /**
-     * Follows what is heard, and starts the connections that are due.
+     * Takes the present contact with the peers, and starts the connections to silent nodes that are due.
      *
-     * @param signs of every other node of the fleet
+     * @param signs the address to try for every other node of the fleet
      */
     synchronized void look(NodeContact contact, Map<NodeName, Sign> signs) {
         dead.keySet().retainAll(signs.keySet());

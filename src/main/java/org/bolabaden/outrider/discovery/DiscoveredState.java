@@ -14,18 +14,18 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * The configuration that runs, and what it was made of. Immutable and pure.
+ * The running configuration, and the inputs from which discovery made it. Immutable and pure.
  *
- * @param files what the user's files say
- * @param known what discovery knew
- * @param shared what came of both
+ * @param files the configuration in the user's files
+ * @param known discovery's knowledge of the nodes at that time
+ * @param shared the services that were made from both
  */
 record DiscoveredState(Configuration files, SharedServices.Known known, SharedServices shared, Configuration running) {
 
     /**
-     * Makes it.
+     * Merges the files with the discovered routes.
      *
-     * @param before the last one, whose running configuration is kept where it is the same
+     * @param before the previous state, whose running configuration is reused if it is equal
      */
     static DiscoveredState of(
             Configuration files, SharedServices.Known known, Optional<DiscoveredState> before, Instant now) {
@@ -40,7 +40,10 @@ record DiscoveredState(Configuration files, SharedServices.Known known, SharedSe
         return new DiscoveredState(files, known, shared, running);
     }
 
-    /** Whether it would come out the same of these. Only a route that is gone changes by time alone: it is forgotten. */
+    /**
+     * Returns true if these inputs would give this state again. Only a route that is gone changes with time alone: it
+     * is forgotten.
+     */
     boolean isOf(Configuration otherFiles, SharedServices.Known otherKnown) {
         return files.equals(otherFiles)
                 && known.equals(otherKnown)
@@ -60,7 +63,7 @@ record DiscoveredState(Configuration files, SharedServices.Known known, SharedSe
         return choices.doors().map(choices::to).toList();
     }
 
-    /** The backends of known routes whose owners are others than before. Their next regular check may be far off. */
+    /** Returns the backends of known routes whose owners have changed. Their next regular check may be far off. */
     Stream<BackendId> movedSince(DiscoveredState before) {
         Map<ServiceName, SharedRoute> earlier =
                 before.shared.routes().stream().collect(Collectors.toMap(SharedRoute::name, route -> route));
@@ -73,11 +76,11 @@ record DiscoveredState(Configuration files, SharedServices.Known known, SharedSe
     }
 
     /**
-     * What an operator may see of it.
+     * Builds discovery's status for the operator.
      *
      * @param home the routers of this node that no hop can share
-     * @param fault why this node's Traefik is not read now
-     * @param edge what this node's Traefik is set to; empty: it was never read
+     * @param fault why this node's Traefik cannot be read now
+     * @param edge the advice on the settings of this node's Traefik; empty if it was never read
      * @param faults further lines of advice
      */
     DiscoveryStatus status(List<AtHome> home, Optional<String> fault, Optional<EdgeAdvice> edge, List<String> faults) {

@@ -7,11 +7,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.observe.SampledMeters;
 
-/** The meters of discovery; they have no series where it is off. */
+/** Discovery's meters, which have no series while discovery is off. */
 public final class DiscoveryMetrics {
     private DiscoveryMetrics() {}
 
-    /** Shows them. */
     public static void register(Supplier<DiscoveryStatus> status, SampledMeters meters) {
         meters.gauge(
                 "outrider.discovery.up",

@@ -6,17 +6,17 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What an operator may see of discovery beside the services that come of it. Immutable.
+ * Discovery's status for the operator, apart from the services that it makes. Immutable.
  *
- * @param on whether the settings ask for it
- * @param home what this node's Traefik has and other nodes do not serve
- * @param fault why this node's Traefik is not read now; empty: it is
+ * @param on true if the settings switch discovery on
+ * @param home the routers of this node's Traefik that other nodes do not serve
+ * @param fault why this node's Traefik cannot be read now; empty if it can
  * @param offered how many routes each node offered last
- * @param advice what to set in this node's Traefik
+ * @param advice the settings to change in this node's Traefik
  * @param hops this node's way to each entry point of the other nodes
  * @param unserved the routes of other nodes that this node refuses
  * @param excused this node's routes that are shared only because an earlier release shared them, each as a sentence
- * @param refused why the offers of a node are not taken, one line for each
+ * @param refused why a node's offers are not accepted, one line for each such node
  */
 public record DiscoveryStatus(
         boolean on,
@@ -29,7 +29,7 @@ public record DiscoveryStatus(
         List<String> excused,
         List<String> refused) {
 
-    /** Of a node that does not discover. */
+    /** The status of a node on which discovery is off. */
     static final DiscoveryStatus OFF = new DiscoveryStatus(
             false, List.of(), Optional.empty(), Map.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 

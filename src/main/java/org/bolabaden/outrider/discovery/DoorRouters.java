@@ -71,7 +71,10 @@ final class DoorRouters {
                 && router.tlsOptions().isPresent() == (scheme == EdgeScheme.HTTPS);
     }
 
-    /** Whether the router is here and gets no request, because the entry point redirects them all. */
+    /**
+     * Returns true if the router listens at this entry point but gets no request, because the entry point redirects
+     * them all.
+     */
     boolean isRedirected(Router router) {
         long redirect = door.definition()
                 .at("http", "redirections", "entryPoint", "priority")
@@ -80,7 +83,10 @@ final class DoorRouters {
         return works(router) && isAt(router, door) && door.redirect().isPresent() && router.priority() < redirect;
     }
 
-    /** Whether the node's address may lead there instead: it has the same port, or routers that visitors are not meant to reach. */
+    /**
+     * Returns true if the node's address may lead to that other entry point instead: it has the same port, or routers
+     * that visitors are not meant to reach.
+     */
     private boolean isRival(EntryPoint other, List<Router> working) {
         Set<String> here = working.stream()
                 .filter(router -> isAt(router, door))
@@ -105,12 +111,12 @@ final class DoorRouters {
         return byName.containsKey(router.name());
     }
 
-    /** Of a router that it {@linkplain #has has}. */
+    /** Returns the passages of a router that is {@linkplain #has at this entry point}. */
     List<Passage> passages(Router router) {
         return judged(router).passages();
     }
 
-    /** Its routers that take hosts which they do not name. */
+    /** Returns this entry point's routers that take hosts which they do not name. */
     Stream<WideRouter> wideRouters() {
         return wide.stream()
                 .filter(this::has)
@@ -118,7 +124,10 @@ final class DoorRouters {
                 .map(router -> new WideRouter(router.shortName(), router.rule(), router.priority(), scheme));
     }
 
-    /** A middleware of the entry point whose second run, at the owner, would change the request once more. */
+    /**
+     * Finds a middleware of the entry point that would change the request again when it runs a second time, at the
+     * owner.
+     */
     Optional<Middleware> runsOnlyOnce() {
         return ChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), door.middlewares()).stream()
                 .filter(one -> one.rewritesPath()
@@ -128,9 +137,10 @@ final class DoorRouters {
     }
 
     /**
-     * The leg of a router that it {@linkplain #has has}, for one host.
+     * Describes how a router {@linkplain #has at this entry point} serves one host, with its needs for the hop.
      *
-     * @param offered whether a router is offered for that host too, and so has a guard of its own for its address list
+     * @param offered tells whether a router is offered for that host too, and so has a guard of its own for its address
+     *     list
      */
     OfferedLeg leg(Router router, String host, Predicate<Router> offered) {
         List<Router> taking = mayTake(host).filter(this::has).toList();
@@ -158,7 +168,10 @@ final class DoorRouters {
                 router.priority(), highest, router.tlsOptions().orElse(""), needs.atDoor(differsAtRival(host)));
     }
 
-    /** No other node knows the address list of a router that is not offered. */
+    /**
+     * Returns the needs that a route inherits from another router. If that router is not offered, no other node knows
+     * its address list.
+     */
     private HopNeeds inherited(Router other, boolean offered) {
         HopNeeds needs = judged(other).needs();
         return offered || needs.allowed().isEmpty()

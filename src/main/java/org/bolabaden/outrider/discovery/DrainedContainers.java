@@ -12,8 +12,8 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.traefik.TraefikApi;
 
 /**
- * Whether this node's drained containers still get visitors, by the word of its Traefik: a busy one takes seconds for a new file, and
- * who stops the container before that loses requests.
+ * Asks this node's Traefik whether drained containers still get visitors. A busy Traefik takes seconds to load a new
+ * file, and stopping the container before that loses requests.
  */
 final class DrainedContainers {
     private final Supplier<Registry> running;
@@ -28,7 +28,10 @@ final class DrainedContainers {
         drained = now;
     }
 
-    /** Asks whether the routers that send visitors on stand above the labels. Blocks. */
+    /**
+     * Asks Traefik whether the routers that send visitors to other nodes rank above the drained containers' labels.
+     * Blocks.
+     */
     void look(TraefikApi api) {
         passedOver = own().filter(backend -> passedOver.contains(backend)
                         || running.get()
@@ -46,7 +49,7 @@ final class DrainedContainers {
                 && api.priority(service.name().value()).equals(above);
     }
 
-    /** Of each, whether it does. Asks nobody. */
+    /** Returns for each drained container whether it still gets visitors, from the last reading. Sends no request. */
     Map<BackendId, Boolean> serving() {
         return own().collect(Collectors.toMap(backend -> backend, backend -> !passedOver.contains(backend)));
     }

@@ -10,18 +10,19 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.DiscoveryRules;
 
 /**
- * What in this node's Traefik will go wrong for visitors who come by another node, by whichever hop, each with what to write. Pure.
+ * Finds the settings of this node's Traefik that will fail for visitors who come through another node, by either hop,
+ * and says what to set. Pure.
  *
- * @param edge what it is set to
- * @param tlsChallenge whether one of its resolvers uses TLS-ALPN-01
- * @param hasResolver whether it gets certificates for the names of other nodes
+ * @param edge Traefik's settings
+ * @param tlsChallenge true if one of its resolvers uses TLS-ALPN-01
+ * @param hasResolver true if it gets certificates for the names of other nodes
  */
 record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasResolver) {
     // Suffixes that public DNS does not have (RFC 8375, RFC 6762 and its appendix G).
     private static final Pattern PRIVATE_NAME =
             Pattern.compile(".+[.](home[.]arpa|internal|local|localdomain|lan|home|corp|intranet|private)");
 
-    /** One line each. A node without peers gets none. */
+    /** Returns one line for each piece of advice. A node without peers gets none. */
     List<String> lines(HopChoices fleet, DiscoveryRules rules) {
         if (fleet.nodes().peers().isEmpty()) {
             return List.of();
@@ -92,7 +93,10 @@ record EdgeAdvice(EdgeSettings edge, boolean tlsChallenge, boolean hasResolver) 
                 });
     }
 
-    /** Told at every node: the owner may never have needed a login, and the public node is the one that opens the name. */
+    /**
+     * Warns of private names on every node: the owner may never have needed a login, and it is the public node that
+     * exposes the name.
+     */
     private static Stream<String> privateNames(HopChoices fleet, DiscoveryRules rules) {
         return fleet.offers().values().stream()
                 .flatMap(said -> said.routes().stream())

@@ -9,20 +9,23 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * How often healthy containers are checked through their nodes' edges when there are many. Pure.
+ * Limits how often healthy containers are checked through their nodes' edges when there are many. Pure.
  *
- * <p>Each such check is a handshake of TLS, some milliseconds at either end: a thousand names every two seconds would take a core of
- * each node. So there are 50 checks a second at the most for containers that have a twin. Where a name runs on one node, a verdict
- * moves no visitor: there are five a second for this node's own, and two for those of the others.
+ * <p>Each such check is a TLS handshake, which takes some milliseconds at either end: a thousand names every two
+ * seconds would take a core of each node. So containers that have a twin get at most 50 checks a second in all. If a
+ * name runs on one node, a verdict moves no visitor: this node's own such containers get five checks a second, and
+ * those of other nodes two.
  *
- * @param least time between two checks of a backend, by its service
+ * @param least the shortest time between two checks of a backend, by its service
  */
 record EdgeCheckPace(Map<ServiceName, Duration> least) {
     private static final Duration FOR_EACH_IN_A_POOL = Duration.ofMillis(20);
     private static final Duration FOR_EACH_HERE = Duration.ofMillis(200);
     private static final Duration FOR_EACH_ELSEWHERE = Duration.ofMillis(500);
 
-    /** For these routes; one whose check services.yaml describes is checked as it says. */
+    /**
+     * Computes the pace for these routes. A route whose check services.yaml describes keeps the interval given there.
+     */
     static EdgeCheckPace of(List<SharedRoute> routes, DiscoveryRules rules, NodeName self) {
         Map<Duration, Integer> sharing = routes.stream()
                 .collect(Collectors.toMap(

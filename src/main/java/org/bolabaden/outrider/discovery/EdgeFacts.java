@@ -8,9 +8,10 @@ import org.bolabaden.outrider.discovery.ways.Links;
 import org.bolabaden.outrider.registry.EdgeScheme;
 
 /**
- * The settings of a node's Traefik that decide which hop other nodes may use, and how this node's own routers must stand.
+ * The settings of a node's Traefik that decide which hop other nodes may use, and how this node's own routers must
+ * rank.
  *
- * @param provable whether Outrider writes the routers for proofs of the way into that Traefik
+ * @param provable whether Outrider writes the routers that prove the way into that Traefik
  * @param quiet whether that Traefik logs nothing for such a proof, so that it can be repeated often
  * @param carries whether the node can pass requests on by the PROXY hop
  * @param wide the routers that take hosts which they do not name, such as a catch-all
@@ -38,13 +39,14 @@ public record EdgeFacts(
     }
 
     /**
-     * One entry point.
+     * The settings of one entry point for visitors.
      *
      * @param trusted the address ranges whose X-Forwarded headers it believes
      * @param proxyTrusted the address ranges whose PROXY header it believes
-     * @param guards fingerprints of its middlewares that are not understood
+     * @param guards fingerprints of its middlewares that Outrider does not understand
      * @param refusedCharacters the keys of {@code encodedCharacters} that it has switched off
-     * @param tlsOptions the name of the TLS options that it gives to routers without their own; empty: it gives them no TLS
+     * @param tlsOptions the name of the TLS options that it gives to routers without their own; empty if it gives them
+     *     no TLS
      */
     public record Door(
             List<String> trusted,
@@ -53,7 +55,7 @@ public record EdgeFacts(
             List<String> refusedCharacters,
             String tlsOptions) {
 
-        /** Of an entry point that is not known. */
+        /** The settings that are assumed for an unknown entry point. */
         static final Door UNKNOWN = new Door(List.of(), List.of(), List.of(), List.of(), "");
 
         public Door {

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.traefik.model.Protocol;
 import org.bolabaden.outrider.traefik.model.Rule;
 
-/** {@link EdgeFacts} as JSON. Entries that cannot be are left out. */
+/** Writes and reads {@link EdgeFacts} as JSON. Invalid entries are left out when reading. */
 final class EdgeFactsJson {
     private static final int MOST = 1_000;
 

@@ -11,14 +11,15 @@ import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
- * Settings of a node's Traefik that make no difference on one host, and do where requests pass two.
+ * The settings of a node's Traefik that make no difference on one host, but matter when requests pass two nodes.
  *
- * @param readTimeout within which a visitor has to send his request; empty: he has all the time
- * @param sharedChallenges the entry points at which routers of ours may answer HTTP-01
- * @param ownChallenges those at which they may not
- * @param resolvers that labels name
- * @param limitsByAddress middlewares that count requests by the address which they come from, or by one at a fixed depth of X-Forwarded-For
- * @param oldRules whether it reads rules as Traefik 2 did
+ * @param readTimeout the time in which a visitor must send the request; empty if there is no limit
+ * @param sharedChallenges the entry points at which Outrider's routers may answer HTTP-01
+ * @param ownChallenges the entry points at which only Traefik may answer HTTP-01
+ * @param resolvers the certificate resolvers that labels name
+ * @param limitsByAddress middlewares that count requests by their source address, or by the address at a fixed depth of
+ *     X-Forwarded-For
+ * @param oldRules true if Traefik reads rules in the syntax of Traefik 2
  */
 record EdgeSettings(
         Optional<Duration> readTimeout,
@@ -28,7 +29,7 @@ record EdgeSettings(
         List<String> limitsByAddress,
         boolean oldRules) {
 
-    /** Reads them of the entry point at which the other nodes ask. */
+    /** Reads the settings for the entry point at which other nodes' requests arrive. */
     static EdgeSettings read(TraefikConfig config, EntryPoints names) {
         String name = names.secure().or(names::plain).orElse("");
         EntryPoint edge = config.entryPoints().getOrDefault(name, new EntryPoint(name, KeyTree.MISSING));

@@ -27,16 +27,18 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.traefik.model.TraefikService;
 
 /**
- * Says what a router needs of the hop by headers, on which the owner sees a node's address in place of the visitor's. Pure.
+ * Says what a router needs of the hop by headers, on which the owner sees a node's address in place of the visitor's.
+ * Pure.
  *
- * <p>It goes by what is known to give the same result, never by a list of dangers: a plugin, an unknown type and an unknown key of any
- * part on the request's way all need the visitor's own address.
+ * <p>The judge lists what is known to be safe, never what is known to be dangerous: a plugin, an unknown type and an
+ * unknown key of any part on the request's way all need the visitor's own address.
  *
- * @param rules what services.yaml declares harmless
+ * @param rules these name the middlewares that services.yaml declares harmless
  * @param door the entry point at which the requests arrive
  */
 record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door) {
-    // Rate limits count all visitors of a node as one, which refuses more and not less. lint names them.
+    // These middleware types let in the same visitors from any address. Rate limits count all visitors of a node as
+    // one, which refuses more and not less; lint names them.
     private static final Set<String> BLIND_TO_ADDRESSES = Set.of(
             "addprefix",
             "basicauth",
@@ -61,14 +63,17 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
             "stripprefixregex");
     private static final Pattern ADDRESS_HEADER = Pattern.compile("(?i)x-forwarded-for|x-real-ip|forwarded");
 
-    /** The second remedy for a route that needs the PROXY hop, where there is one. */
+    /**
+     * Returns the sentence that suggests {@code discovery.harmless} in place of the PROXY hop; empty text if the danger
+     * is certain.
+     */
     static String orHarmless(HopNeeds needs) {
         return needs.certain()
                 ? ""
                 : ". Or, if it lets in the same visitors from any address, name it under discovery.harmless in services.yaml";
     }
 
-    /** What a router needs whose requests can take these passages. */
+    /** Returns what a router needs of the hop, given the passages that its requests can take. */
     HopNeeds needs(List<Passage> passages) {
         Stream<HopNeeds> parts = passages.stream()
                 .flatMap(passage -> Stream.of(
@@ -82,7 +87,7 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
         return parts.reduce(ofLists(passages), HopNeeds::and);
     }
 
-    /** Fingerprints of the middlewares of the entry point that are not understood. */
+    /** Returns the fingerprints of the entry point's middlewares that Outrider does not understand. */
     List<String> guards(TraefikConfig config) {
         return ChainResolver.flatten(Protocol.HTTP, config.http().middlewares(), door.middlewares()).stream()
                 .filter(middleware -> doubt(middleware).isPresent())
@@ -132,7 +137,7 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
         if (step.source() == Passage.Source.ENTRY_POINT) {
             return HopNeeds.repeating(fingerprint(middleware), doubt.get());
         }
-        return isToldTheVisitor(middleware)
+        return getsVisitorAddress(middleware)
                 ? HopNeeds.of(
                         Level.FORWARDED,
                         "the login " + middleware.name() + " takes the visitor's address from X-Forwarded-For",
@@ -140,7 +145,10 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
                 : HopNeeds.of(Level.ADDRESS, doubt.get(), false);
     }
 
-    /** Why a middleware may treat a node otherwise than the visitor. Address lists are judged together, by {@link #ofLists}. */
+    /**
+     * Returns why a middleware may treat a node's address differently from the visitor's. Address lists are judged
+     * together, by {@link #ofLists}.
+     */
     private static Optional<String> doubt(Middleware middleware) {
         if (middleware.type().equals("plugin")) {
             return Optional.of(" is a plugin, which may judge by address");
@@ -158,7 +166,7 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
                 : Optional.of(" is of a kind that Outrider does not know");
     }
 
-    private boolean isToldTheVisitor(Middleware middleware) {
+    private boolean getsVisitorAddress(Middleware middleware) {
         return middleware.type().equals("forwardauth")
                 && middleware.unknownKeys().isEmpty()
                 && middleware.settings().at("trustForwardHeader").exists()
@@ -166,7 +174,10 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
                 && nodes.areAllIn(OwnEdgeFacts.ranges(door.forwardedHeaders()));
     }
 
-    /** The first node can apply one list in the owner's place, if every request passes it and it lets the nodes themselves in. */
+    /**
+     * Judges the address lists of a router. The first node can apply one list in the owner's place, if every request
+     * passes that list and it lets the nodes themselves in.
+     */
     private HopNeeds ofLists(List<Passage> passages) {
         List<List<Middleware>> byPassage =
                 passages.stream().map(this::lists).distinct().toList();
@@ -227,7 +238,9 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
         return middleware.type().equals("ipallowlist") || middleware.type().equals("ipwhitelist");
     }
 
-    /** What may answer in place of the application on these passages. */
+    /**
+     * Returns the kind of middleware, such as a login, that may answer in place of the application on these passages.
+     */
     static RouteGuard guardOf(List<Passage> passages) {
         return passages.stream()
                 .flatMap(passage -> passage.middlewares().stream())

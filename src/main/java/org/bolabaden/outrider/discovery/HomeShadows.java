@@ -9,8 +9,9 @@ import org.bolabaden.outrider.registry.Forwarding;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Finds the requests that this node must refuse because a router takes them that stays at home on another node. On one host that router
- * would get them, perhaps to refuse them. Here they would fall to a lower router, such as the open one for the rest of the host. Pure.
+ * Finds the requests that this node must refuse because they belong to a router that another node does not share. On
+ * one host that router would get them, perhaps to refuse them. Here they would fall to a lower router, such as the open
+ * one for the rest of the host. Pure.
  */
 record HomeShadows(NodeName self, HostOffers host) {
 
@@ -32,7 +33,10 @@ record HomeShadows(NodeName self, HostOffers host) {
                 .filter(router -> hasRouterBelow(router, scheme) && !isCovered(router, scheme));
     }
 
-    /** Whether no node offers the host and this node keeps it at home too, as with its dashboard. A catch-all does not count. */
+    /**
+     * Returns true if no node offers the host and this node has an unshared router for it too, as with its dashboard. A
+     * catch-all does not count.
+     */
     private boolean isEachNodesOwn() {
         return host.routes().isEmpty()
                 && host.homeOf(self).stream()
@@ -67,7 +71,10 @@ record HomeShadows(NodeName self, HostOffers host) {
                 .mapToInt(HomeRouter::priority);
     }
 
-    /** Whether an offered route or a catch-all takes the same requests with no lower priority, or this node has such a router itself. */
+    /**
+     * Returns true if an offered route or a catch-all takes the unshared router's requests with no lower priority, or
+     * this node has such a router itself.
+     */
     private boolean isCovered(HomeRouter shadow, EdgeScheme scheme) {
         return host.allRoutes()
                         .filter(route -> route.rule().equals(shadow.rule()))

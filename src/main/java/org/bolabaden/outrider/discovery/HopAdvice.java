@@ -7,10 +7,13 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.ways.NodeDoor;
 import org.bolabaden.outrider.registry.EdgeScheme;
 
-/** What the hop by headers changes for this node's own containers, and what keeps this node from the PROXY hop. Pure. */
+/**
+ * Explains what the hop by headers changes for this node's own containers, and what keeps this node from using the
+ * PROXY hop. Pure.
+ */
 record HopAdvice(HopChoices fleet) {
 
-    /** For {@code lint}: one line each, with what to add. */
+    /** Returns the advice on hops for {@code lint}: one line for each finding, with the setting to add. */
     Stream<String> lines(EdgeSettings edge) {
         List<EdgeScheme> byHeaders = Stream.of(EdgeScheme.values())
                 .filter(scheme -> isUsed(scheme) && comesByHeaders(scheme))
@@ -62,7 +65,7 @@ record HopAdvice(HopChoices fleet) {
                 .filter(route -> route.gone().isEmpty());
     }
 
-    /** Whether a node that comes by headers does not meet these needs. */
+    /** Returns true if a node that sends its requests by the header hop does not meet these needs. */
     private boolean needsProxy(EdgeScheme scheme, HopNeeds needs) {
         return comesByHeaders(scheme)
                 && (needs.level() == HopNeeds.Level.ADDRESS
@@ -74,7 +77,10 @@ record HopAdvice(HopChoices fleet) {
                                         .containsAll(needs.repeated())));
     }
 
-    /** The entry point for HTTPS always counts, so that the advice comes before the first container. */
+    /**
+     * Returns true if the entry point is in use. The one for HTTPS always counts, so that the advice comes before the
+     * first container.
+     */
     private boolean isUsed(EdgeScheme scheme) {
         boolean redirects =
                 fleet.own().filter(said -> said.entryPoints().redirects()).isPresent();

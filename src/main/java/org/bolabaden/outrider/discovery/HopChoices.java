@@ -25,17 +25,18 @@ import org.bolabaden.outrider.registry.Registry;
 /**
  * Decides by which hop this node may reach each other node, and which routes may go by headers. Pure.
  *
- * @param offers what each node says, without the peers whose edge is refused
+ * @param offers the offers of each node, without the peers whose edge is refused
  */
 record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses nodes, KnownHops known) {
     static final String END_MASQUERADING =
             "let connections from the other nodes reach Traefik's port directly, with no MASQUERADE rule and no docker-proxy between"
                     + " (docs/discovery.md, \"A Traefik in a bridge network\"); never trust the gateway's address, since strangers can arrive with it too";
 
-    static HopChoices of(NodeSettings settings, Registry registry, Map<NodeName, NodeOffers> said, KnownHops known) {
+    static HopChoices of(
+            NodeSettings settings, Registry registry, Map<NodeName, NodeOffers> nodeOffers, KnownHops known) {
         return new HopChoices(
                 registry.nameOf(settings.node()),
-                new PeerEdges(settings, registry, known.resolved()).accepted(said),
+                new PeerEdges(settings, registry, known.resolved()).accepted(nodeOffers),
                 NodeAddresses.of(settings, registry, known.resolved()),
                 known);
     }
@@ -58,64 +59,76 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                 .toList();
     }
 
-    /** The entry points of the other nodes, but not the plain ones if this node redirects all plain requests itself. */
+    /**
+     * Returns the entry points of the other nodes. The plain ones are left out if this node redirects all plain
+     * requests itself.
+     */
     Stream<NodeDoor> doors() {
-        boolean redirects = own().filter(said -> said.entryPoints().redirects()).isPresent();
+        boolean redirects =
+                own().filter(nodeOffers -> nodeOffers.entryPoints().redirects()).isPresent();
         return offers.keySet().stream()
                 .filter(node -> !node.equals(self))
                 .flatMap(node -> Stream.of(EdgeScheme.values()).map(scheme -> new NodeDoor(node, scheme)))
                 .filter(door -> edge(door).isPresent() && !(redirects && door.scheme() == EdgeScheme.HTTP));
     }
 
-    /** Where this node sends requests for that entry point: there, or to the node by way of which it reaches it. */
+    /**
+     * Returns the URL to which this node sends requests for that entry point: the entry point's own, or that of the
+     * node on a detour.
+     */
     Optional<URI> edge(NodeDoor door) {
         return ownEdge(door).flatMap(any -> ownEdge(entered(door)));
     }
 
     private Optional<URI> ownEdge(NodeDoor door) {
-        return said(door).edge(door.scheme());
+        return offersOf(door).edge(door.scheme());
     }
 
-    /** The node by way of which this node reaches that one; empty: it has a direct link, or knows no other way. */
+    /**
+     * Returns the node through which this node reaches that one; empty if it has a direct link or knows no other way.
+     */
     Optional<NodeName> detour(NodeName node) {
-        return own().map(said -> said.links().detours().get(node)).filter(offers::containsKey);
+        return own().map(nodeOffers -> nodeOffers.links().detours().get(node)).filter(offers::containsKey);
     }
 
-    /** The entry point at which this node's requests for that one arrive first. The hop there is what counts for this node. */
+    /**
+     * Returns the entry point at which requests for that one arrive first, which differs on a detour. This node's hop
+     * is chosen for the first one.
+     */
     private NodeDoor entered(NodeDoor door) {
         return detour(door.node()).map(way -> new NodeDoor(way, door.scheme())).orElse(door);
     }
 
-    /** The other nodes, for the watch over the links. */
+    /** Describes the other nodes for the {@link LinkWatch}. */
     Map<NodeName, LinkWatch.Other> linked() {
         Map<NodeName, LinkWatch.Other> others = new TreeMap<>();
-        offers.forEach((node, said) -> resolved(Endpoint.of(said.edge()))
+        offers.forEach((node, nodeOffers) -> resolved(Endpoint.of(nodeOffers.edge()))
                 .filter(any -> !node.equals(self))
                 .ifPresent(edge -> others.put(
                         node,
                         new LinkWatch.Other(
                                 edge,
-                                said.facts().map(EdgeFacts::links),
+                                nodeOffers.facts().map(EdgeFacts::links),
                                 known.through().contains(new NodeDoor(node, EdgeScheme.HTTPS))))));
         return others;
     }
 
-    /** The name of this node's entry point for that scheme; empty text: it has none. */
+    /** Returns the name of this node's entry point for that scheme; empty text if it has none. */
     String ownEntryPoint(EdgeScheme scheme) {
-        return own().flatMap(said -> said.entryPoints().of(scheme)).orElse("");
+        return own().flatMap(nodeOffers -> nodeOffers.entryPoints().of(scheme)).orElse("");
     }
 
     EdgeFacts.Door ownDoor(EdgeScheme scheme) {
-        return own().flatMap(said -> said.door(scheme)).orElse(EdgeFacts.Door.UNKNOWN);
+        return own().flatMap(nodeOffers -> nodeOffers.door(scheme)).orElse(EdgeFacts.Door.UNKNOWN);
     }
 
     Optional<EdgeFacts.Door> settingsOf(NodeDoor door) {
-        return said(door).door(door.scheme());
+        return offersOf(door).door(door.scheme());
     }
 
     boolean hasRoutes(NodeName node, EdgeScheme scheme) {
         return Stream.ofNullable(offers.get(node))
-                .flatMap(said -> said.routes().stream())
+                .flatMap(nodeOffers -> nodeOffers.routes().stream())
                 .anyMatch(route -> route.leg(scheme).isPresent());
     }
 
@@ -123,7 +136,7 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
         return known.through().contains(door) && takesProxy(door);
     }
 
-    /** The hop to that entry point. */
+    /** Returns the hop that this node uses to that entry point of another node. */
     NodeHop to(NodeDoor door) {
         return goesByProxy(door)
                 ? new NodeHop(door.node(), door.scheme(), NodeHop.Way.PROXY, "", false, detour(door.node()))
@@ -142,7 +155,10 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                 : wantsProxy(door) && masquerades(door) && hasRoutes(door.node(), door.scheme());
     }
 
-    /** Why a route with these needs may not go to that entry point by headers, with the remedies; empty: it may. */
+    /**
+     * Returns why a route with these needs must not go to that entry point by headers, with the remedies; empty if it
+     * may.
+     */
     Optional<String> whyNotByHeaders(NodeDoor door, HopNeeds needs) {
         if (needs.door() && proof(door).filter(HopProof::door).isEmpty()) {
             return Optional.of(notAtDoor(entered(door)));
@@ -183,7 +199,7 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                     + ", which does not believe that header from the nodes");
         }
         List<String> believed = Stream.concat(
-                        said(door).door(door.scheme()).stream().flatMap(there -> there.trusted().stream()),
+                        offersOf(door).door(door.scheme()).stream().flatMap(there -> there.trusted().stream()),
                         nodes.ofAll().stream())
                 .toList();
         return here.trusted().stream()
@@ -203,7 +219,7 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     }
 
     private String whyNoProxy(NodeDoor door) {
-        if (said(door).facts().filter(EdgeFacts::provable).isEmpty()) {
+        if (offersOf(door).facts().filter(EdgeFacts::provable).isEmpty()) {
             return door.node() + " runs an earlier release, or lacks builtin:traefik-http among its templates";
         }
         if (masquerades(door)) {
@@ -222,7 +238,7 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                         + proxyLine(entryPoint(door));
     }
 
-    /** The option that lets an entry point take the PROXY hop. */
+    /** Returns Traefik's command-line option that lets an entry point take the PROXY hop. */
     String proxyLine(String entryPoint) {
         return "--entryPoints." + entryPoint + ".proxyProtocol.trustedIPs=" + String.join(",", nodes.ofAll());
     }
@@ -260,13 +276,13 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
 
     private boolean areSetUpForProxy(NodeDoor door) {
         return carries()
-                && said(door)
+                && offersOf(door)
                         .door(door.scheme())
                         .filter(there -> !there.proxyTrusted().isEmpty())
                         .isPresent();
     }
 
-    /** A proof holds only for the address at which it was made. */
+    /** Returns the proof of the way to that entry point. A proof holds only for the address at which it was made. */
     private Optional<HopProof> proof(NodeDoor door) {
         NodeDoor first = entered(door);
         return Optional.ofNullable(known.proofs().get(first))
@@ -283,7 +299,10 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                 .map(address -> new Endpoint(HostResolver.text(address), named.port()));
     }
 
-    /** What has to be proven of the other nodes. A way that is known to be missing is tried anew as soon as it is back. */
+    /**
+     * Returns the ways to other nodes that have to be proven. A link that is known to be missing is left out, so that
+     * it is tried anew as soon as it is back.
+     */
     Map<NodeDoor, OwnerProofs.Question> ownerQuestions() {
         Map<NodeDoor, OwnerProofs.Question> questions = new TreeMap<>();
         doors().filter(door -> !isMissing(door.node()))
@@ -292,13 +311,13 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                                 door,
                                 new OwnerProofs.Question(
                                         address,
-                                        said(door)
+                                        offersOf(door)
                                                 .facts()
                                                 .filter(EdgeFacts::provable)
                                                 .map(facts -> facts.doors().get(door.scheme()))
                                                 .map(Object::toString),
                                         areSetUpForProxy(door),
-                                        said(door)
+                                        offersOf(door)
                                                 .facts()
                                                 .filter(EdgeFacts::quiet)
                                                 .isPresent()))));
@@ -307,10 +326,11 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
 
     private boolean isMissing(NodeName node) {
         return detour(node).isPresent()
-                && own().filter(said -> said.links().unreached().contains(node)).isPresent();
+                && own().filter(nodeOffers -> nodeOffers.links().unreached().contains(node))
+                        .isPresent();
     }
 
-    /** What has to be proven of this node's own proxies, where the other nodes have these proofs. */
+    /** Returns what has to be proven of this node's own Traefik and HAProxy, given these proofs of the other nodes. */
     ListenerProofs.Question listenerQuestion(Endpoint bind, Map<NodeDoor, HopProof> proofs) {
         Map<NodeDoor, List<String>> hosts = new TreeMap<>();
         doors().filter(door -> wantsProxy(door)
@@ -319,13 +339,13 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                                 .isPresent())
                 .forEach(door -> hosts.put(
                         door,
-                        said(door).routes().stream()
+                        offersOf(door).routes().stream()
                                 .filter(route -> route.gone().isEmpty()
                                         && route.leg(door.scheme()).isPresent())
                                 .map(OfferedRoute::host)
                                 .distinct()
                                 .toList()));
-        List<Endpoint> ownEdges = own().map(said -> Endpoint.of(said.edge())).stream()
+        List<Endpoint> ownEdges = own().map(nodeOffers -> Endpoint.of(nodeOffers.edge())).stream()
                 .flatMap(edge ->
                         Stream.concat(resolved(edge).stream(), Stream.of(new Endpoint("127.0.0.1", edge.port()))))
                 .toList();
@@ -333,10 +353,10 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     }
 
     private String entryPoint(NodeDoor door) {
-        return said(door).entryPoints().of(door.scheme()).orElse("");
+        return offersOf(door).entryPoints().of(door.scheme()).orElse("");
     }
 
-    private NodeOffers said(NodeDoor door) {
+    private NodeOffers offersOf(NodeDoor door) {
         return Objects.requireNonNull(offers.get(door.node()));
     }
 }

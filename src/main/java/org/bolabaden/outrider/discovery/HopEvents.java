@@ -11,7 +11,7 @@ import org.bolabaden.outrider.discovery.ways.NodeDoor;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** Tells when this node's hop to another node changes. Pure. */
+/** Makes the events for changes of this node's hops to other nodes. Pure. */
 final class HopEvents {
     private HopEvents() {}
 

@@ -6,15 +6,19 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.AddressTerms;
 
 /**
- * What must hold before another node may pass a route's requests on by headers. The PROXY hop meets all of it that is known.
+ * The conditions that must hold before another node may pass a route's requests on by headers. The PROXY hop meets all
+ * known conditions.
  *
  * @param level how the route learns the visitor's address
- * @param allowed the ranges of its address lists; below {@link Level#ADDRESS} there is one list, which the first node applies too
- * @param repeated fingerprints of the entry point's middlewares that are not understood; the first node's entry point must have the same
- * @param door whether the owner has another entry point that serves the host otherwise, so that the way must be proven not to lead there
- * @param cause what is not understood, for people; empty: nothing
- * @param certain whether strangers would certainly pass the guard as a node, as against perhaps
- * @param excused whether the route is passed on by headers all the same, because an earlier release did so
+ * @param allowed the ranges of its address lists; below {@link Level#ADDRESS} there is one list, which the first node
+ *     applies too
+ * @param repeated fingerprints of the entry point's middlewares that are not understood; the first node's entry point
+ *     must have the same
+ * @param door true if the owner has another entry point that serves the host differently, so that the way must be
+ *     proven not to lead there
+ * @param cause the part that is not understood, for the user; empty if there is none
+ * @param certain true if strangers would certainly, and not just perhaps, pass the guard under a node's address
+ * @param excused true if the route is passed on by headers anyway, because an earlier release did so
  */
 public record HopNeeds(
         Level level,
@@ -25,7 +29,7 @@ public record HopNeeds(
         boolean certain,
         boolean excused) {
 
-    /** The route gives the same answer to every address. */
+    /** The needs of a route that gives the same answer to every address. */
     static final HopNeeds NONE = new HopNeeds(Level.NOTHING, List.of(), List.of(), false, "", false, false);
 
     public HopNeeds {
@@ -33,19 +37,28 @@ public record HopNeeds(
         repeated = List.copyOf(repeated);
     }
 
-    /** In the order of strictness. */
+    /** How a route depends on the visitor's address, from the least to the most strict. */
     public enum Level {
-        /** It does not look at the address, or only by a list that the first node can apply. */
+        /** The route ignores the address, or uses only a list that the first node can apply. */
         NOTHING,
-        /** It reads the address from X-Forwarded-For, so the owner must trust the first node, and that node no more proxies than the owner. */
+        /**
+         * The route reads the address from X-Forwarded-For. So the owner must trust the first node, and that node must
+         * trust no more proxies than the owner does.
+         */
         FORWARDED,
-        /** It looks at the connection's address, or is not understood. */
+        /** The route looks at the connection's address, or is not understood. */
         ADDRESS,
-        /** A later release offers it with something that this release does not know. No hop is known to meet that. */
+        /**
+         * A later release offers the route with something that this release does not know. No hop is known to be safe
+         * for it.
+         */
         UNKNOWN
     }
 
-    /** Of a route that a release without these needs has offered: nothing is known against it. */
+    /**
+     * Returns the needs of a route from a release that did not report needs: nothing is known against the hop by
+     * headers.
+     */
     static HopNeeds unjudged(List<String> allowed) {
         return new HopNeeds(Level.NOTHING, allowed, List.of(), false, "", false, true);
     }
@@ -54,12 +67,14 @@ public record HopNeeds(
         return new HopNeeds(level, List.of(), List.of(), false, cause, certain, false);
     }
 
-    /** Of a middleware of the entry point that is not understood. */
+    /**
+     * Returns the needs of an entry point's middleware that is not understood: the first node must have the same one.
+     */
     static HopNeeds repeating(String fingerprint, String cause) {
         return new HopNeeds(Level.NOTHING, List.of(), List.of(fingerprint), false, cause, false, false);
     }
 
-    /** Both together, with this one's address list. Only the causes of the stricter level are kept. */
+    /** Combines two sets of needs, keeping this one's address list. Only the causes of the stricter level are kept. */
     HopNeeds and(HopNeeds other) {
         int order = level.compareTo(other.level);
         String causes = Stream.of(order >= 0 ? cause : "", order <= 0 ? other.cause : "")
@@ -88,8 +103,8 @@ public record HopNeeds(
     }
 
     /**
-     * The same, excused where it was excused before. An upgrade takes no site down on a suspicion. The excuse ends with the suspicion, and
-     * does not cover a new one.
+     * Returns these needs, excused if the earlier ones were, so that an upgrade takes no site down on a suspicion. The
+     * excuse ends with the suspicion, and does not cover a new one.
      */
     HopNeeds after(HopNeeds before) {
         boolean suspected = (level != Level.NOTHING || !repeated.isEmpty()) && !certain;
@@ -97,7 +112,7 @@ public record HopNeeds(
         return new HopNeeds(level, allowed, repeated, door, cause, certain, before.excused && suspected && same);
     }
 
-    /** Whether no node may pass it on by headers. */
+    /** Returns true if no node may pass the route on by headers. */
     boolean ownerOnly() {
         return level == Level.UNKNOWN || (level == Level.ADDRESS && !excused);
     }

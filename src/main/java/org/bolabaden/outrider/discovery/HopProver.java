@@ -33,7 +33,7 @@ import org.bolabaden.outrider.traefik.HopRouters;
 /** Keeps {@link KnownHops} up to date and on the disk, on a thread of its own: proofs wait for nodes that may be dead. */
 final class HopProver implements AutoCloseable {
     private static final Duration PACE = Duration.ofSeconds(1);
-    // Each node and each name may take seconds.
+    // A turn may be long, because each node and each name may take seconds.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
     private static final Duration BETWEEN_COMPARISONS = Duration.ofSeconds(10);
     private static final int KEY_BYTES = 16;
@@ -42,12 +42,12 @@ final class HopProver implements AutoCloseable {
     private final Supplier<Map<NodeName, NodeOffers>> offers;
     private final Runnable changed;
     private final HopsFile disk;
-    private final StateFile kept;
+    private final StateFile stateFile;
     private final Worker worker;
     private volatile KnownHops known;
     private volatile Optional<String> fault = Optional.empty();
 
-    // Of the worker.
+    // The fields below are used only by the worker's thread.
     private final String key;
     private final NodeNames names;
     private final OwnerProofs owners;
@@ -59,10 +59,10 @@ final class HopProver implements AutoCloseable {
     private record Questions(HopChoices choices, Map<NodeDoor, OwnerProofs.Question> ofOwners) {}
 
     /**
-     * Knows what an earlier process knew, and asks nothing before its start.
+     * Starts with the hops that an earlier process knew, and proves nothing until it is started.
      *
-     * @param offers what each node said last, this one too
-     * @param changed is run on its thread when it knows something else
+     * @param offers supplies the last offers of each node, including this one
+     * @param changed is run on the prover's thread when the known hops have changed
      */
     HopProver(
             Supplier<Configuration> files,
@@ -74,7 +74,8 @@ final class HopProver implements AutoCloseable {
         this.offers = offers;
         this.changed = changed;
         this.disk = HopsFile.in(stateDirectory);
-        this.kept = new StateFile(events, "after a restart, the ways to the other nodes would have to be proven anew");
+        this.stateFile =
+                new StateFile(events, "after a restart, the ways to the other nodes would have to be proven anew");
         this.known = disk.read();
         this.key = known.key().isEmpty() ? newKey() : known.key();
         this.names = new NodeNames(known.resolved());
@@ -115,14 +116,14 @@ final class HopProver implements AutoCloseable {
             keepRouters(now, Optional.empty());
             return PACE;
         }
-        Map<NodeName, NodeOffers> said = offers.get();
-        Map<String, List<InetAddress>> resolved = names.resolve(
-                hosts.of(List.of(now, said), () -> PeerEdges.names(now.settings(), now.registry(), said)));
+        Map<NodeName, NodeOffers> offersByNode = offers.get();
+        Map<String, List<InetAddress>> resolved = names.resolve(hosts.of(
+                List.of(now, offersByNode), () -> PeerEdges.names(now.settings(), now.registry(), offersByNode)));
         publish(new KnownHops(key, resolved, known.proofs(), known.listener(), known.through(), known.faults()));
-        // The routers' file is compared every ten seconds, and after a failure at each turn.
+        // The file with the hop routers is compared every ten seconds, and at each turn after a failure.
         long round = System.nanoTime() / (fault.isEmpty() ? BETWEEN_COMPARISONS.toNanos() : 1);
-        Questions asked = questions.of(List.of(now, said, known, round), () -> {
-            HopChoices choices = HopChoices.of(now.settings(), now.registry(), said, known);
+        Questions asked = questions.of(List.of(now, offersByNode, known, round), () -> {
+            HopChoices choices = HopChoices.of(now.settings(), now.registry(), offersByNode, known);
             keepRouters(now, Optional.of(choices));
             return new Questions(choices, choices.ownerQuestions());
         });
@@ -143,12 +144,12 @@ final class HopProver implements AutoCloseable {
         if (other) {
             changed.run();
         }
-        if (other || kept.isBehind()) {
-            kept.write(() -> disk.write(next));
+        if (other || stateFile.isBehind()) {
+            stateFile.write(() -> disk.write(next));
         }
     }
 
-    /** Leaves the routers as they are while this node's Traefik has not been seen. */
+    /** Writes or removes the hop routers. They are left as they are while this node's Traefik has not been read. */
     private void keepRouters(Configuration now, Optional<HopChoices> choices) {
         List<NodeSettings.Template> templates = now.settings().templates();
         try {

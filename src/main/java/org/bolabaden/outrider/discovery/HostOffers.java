@@ -10,18 +10,18 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * All that the nodes say of one host.
+ * The routers that all nodes report for one host.
  *
- * @param routes what each node offers, with the routes that went lately
- * @param home what each node keeps for itself
- * @param wide what this node's {@link WideRouter}s take of the host
+ * @param routes the routes that each node offers, including those that went lately
+ * @param home the routers that each node does not share
+ * @param wide this node's {@link WideRouter}s, restricted to the host
  */
 record HostOffers(
         Map<NodeName, List<OfferedRoute>> routes,
         Map<NodeName, List<NodeOffers.HomeRouter>> home,
         List<NodeOffers.HomeRouter> wide) {
 
-    /** Of each host that a node names. */
+    /** Groups the nodes' offers by host. */
     static Map<String, HostOffers> byHost(NodeName self, Map<NodeName, NodeOffers> offers) {
         List<WideRouter> wide = Optional.ofNullable(offers.get(self))
                 .flatMap(NodeOffers::facts)
@@ -36,14 +36,16 @@ record HostOffers(
                         wide.stream()
                                 .flatMap(router -> router.at(host).stream())
                                 .toList()));
-        offers.forEach((node, said) -> {
-            said.routes()
+        offers.forEach((node, nodeOffers) -> {
+            nodeOffers
+                    .routes()
                     .forEach(route -> of.apply(route.host())
                             .routes
                             .computeIfAbsent(node, first -> new ArrayList<>())
                             .add(route));
-            said.home().stream()
-                    .filter(router -> node.equals(self) || !isCatchAllOfBoth(router, said, of.apply(router.host())))
+            nodeOffers.home().stream()
+                    .filter(router ->
+                            node.equals(self) || !isCatchAllOfBoth(router, nodeOffers, of.apply(router.host())))
                     .forEach(router -> of.apply(router.host())
                             .home
                             .computeIfAbsent(node, first -> new ArrayList<>())
@@ -52,17 +54,20 @@ record HostOffers(
         return all;
     }
 
-    /** Each node's catch-all is its own. Their priorities differ where they come from rules that have the nodes' names in them. */
-    private static boolean isCatchAllOfBoth(NodeOffers.HomeRouter router, NodeOffers said, HostOffers host) {
+    /**
+     * Returns true if this node has the same catch-all, since each node's catch-all is its own. Priorities are not
+     * compared: they differ if they come from rules with the nodes' names in them.
+     */
+    private static boolean isCatchAllOfBoth(NodeOffers.HomeRouter router, NodeOffers nodeOffers, HostOffers host) {
         return host.wide.stream()
                         .anyMatch(own -> own.rule().equals(router.rule())
                                 && own.schemes().equals(router.schemes()))
-                && said.facts().stream()
+                && nodeOffers.facts().stream()
                         .flatMap(facts -> facts.wide().stream())
                         .anyMatch(wide -> wide.at(router.host()).equals(Optional.of(router)));
     }
 
-    /** The same without that node's routes under that rule. */
+    /** Returns a copy without that node's routes for that rule. */
     HostOffers without(NodeName node, String rule) {
         Map<NodeName, List<OfferedRoute>> others = new TreeMap<>(routes);
         others.put(

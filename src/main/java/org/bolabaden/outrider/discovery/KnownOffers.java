@@ -16,10 +16,8 @@ import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What each node said last of its Traefik, on the disk: {@code discovered.json} in the state directory. It never expires: a
- * node that is out of reach may serve all the same.
- *
- * @param path where
+ * The file {@code discovered.json} in the state directory, which holds each node's last offers. They never expire,
+ * because a node that is out of reach may still serve.
  */
 record KnownOffers(Path path) {
     private static final String NAME = "discovered.json";
@@ -30,10 +28,10 @@ record KnownOffers(Path path) {
     }
 
     /**
-     * Reads it.
+     * Reads the nodes' last offers.
      *
-     * @return empty when there is none yet
-     * @throws IOException when it cannot be read
+     * @return no offers if the file does not exist yet
+     * @throws IOException when the file cannot be read
      */
     Map<NodeName, NodeOffers> read() throws IOException {
         Map<NodeName, NodeOffers> known = new TreeMap<>();
@@ -51,9 +49,9 @@ record KnownOffers(Path path) {
     }
 
     /**
-     * Writes it, whole and on the disk when it returns.
+     * Writes the nodes' offers atomically. They are on the disk when this method returns.
      *
-     * @throws IOException when it cannot; the file is as it was
+     * @throws IOException when the write fails; the file is then unchanged
      */
     void write(Map<NodeName, NodeOffers> known) throws IOException {
         ObjectNode root = JSON.createObjectNode();

@@ -9,11 +9,11 @@ import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 
-/** What labels brought when the sidecar wrote it down last, for commands that make files by themselves. */
+/** Reads the discovered routes that the sidecar saved last, for commands that render files without it. */
 public final class LastDiscovered {
     private LastDiscovered() {}
 
-    /** The registry with those services; as it is where discovery is off. */
+    /** Returns the registry with the discovered services added; unchanged if discovery is off. */
     public static Registry added(NodeSettings settings, Registry files) {
         try {
             return settings.discovery().isEmpty()
@@ -21,7 +21,7 @@ public final class LastDiscovered {
                     : SharedServices.of(settings, files, known(settings), Instant.now())
                             .registry();
         } catch (IOException unreadable) {
-            // The sidecar says so; here nothing is known of them.
+            // The sidecar reports an unreadable file. A command goes on without the discovered services.
             return files;
         }
     }

@@ -10,11 +10,11 @@ final class LastResult<T> {
 
     private record Known<T>(List<?> inputs, T result) {}
 
-    /** Computes it unless the inputs equal the last ones. */
+    /** Returns the last result if the inputs equal the last ones, and otherwise computes a new one. */
     T of(List<?> inputs, Supplier<T> computation) {
         Known<T> known = last;
         T result = known != null && known.inputs().equals(inputs) ? known.result() : computation.get();
-        // The present objects are kept, since the same object is compared at no cost.
+        // The present inputs are kept even if they are equal, so that the next comparison succeeds by identity.
         last = new Known<>(inputs, result);
         return result;
     }

@@ -18,15 +18,15 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  * Says why a router, or one of its hosts, is served by no other node, by whichever hop. Pure.
  *
  * @param self this node: a host with its name in it is its own
- * @param names what services.yaml says of hosts
- * @param copies what the labels say of them
+ * @param names the rules of services.yaml for hosts
+ * @param copies the labels' settings for copies of hosts
  */
 record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config, CopiesLabels copies) {
     LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config) {
         this(self, names, config, CopiesLabels.of(config, names));
     }
 
-    /** Why the router stays at home, wherever it listens; empty: it need not. */
+    /** Returns why the router is not shared, whichever entry point it listens at; empty if it can be shared. */
     Optional<String> ofRouter(Router router) {
         if (!router.enabled()) {
             return Optional.of("Traefik found a mistake in it, and does not serve it");
@@ -51,7 +51,7 @@ record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config,
                         .anyMatch(Middleware::redirects);
     }
 
-    /** Why no other node can stand in for the router's TLS; empty: it can. */
+    /** Returns why no other node can terminate the router's TLS in this node's place; empty if one can. */
     Optional<String> ofTls(Router router) {
         return router.tlsOptions()
                 .flatMap(name -> Optional.ofNullable(config.tlsOptions().get(name))
@@ -62,7 +62,10 @@ record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config,
                         .map(why -> "its TLS options " + name + " " + why));
     }
 
-    /** Default options that merely offer to take a certificate leave every site of the node open to visitors without one. */
+    /**
+     * Returns why TLS options keep a router from being shared. Default options that only offer to take a client
+     * certificate do not, since they leave every site of the node open to visitors without one.
+     */
     static Optional<String> fault(TlsOptions options) {
         boolean optional = options.name().equals(TlsOptions.DEFAULT)
                 && options.definition()
@@ -77,7 +80,10 @@ record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config,
                 .map(keys -> "have a key that Outrider does not know (" + String.join(", ", keys) + ")");
     }
 
-    /** Why that host is each node's own; empty: it is not. The other hosts of its rule are shared all the same. */
+    /**
+     * Returns why each node keeps that host to itself; empty if the host is shared. The other hosts of the same rule
+     * are still shared.
+     */
     Optional<String> ofHost(String host) {
         if (!OfferLimits.isFullName(host)) {
             return Optional.of(host + " is no full host name");

@@ -12,18 +12,22 @@ import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** Keeps the {@link NodeMoves} up to date, and says which of them do not come to an end. Any thread. */
+/**
+ * Keeps the {@link NodeMoves} up to date, and reports the renamings and address changes that do not finish.
+ * Thread-safe.
+ */
 final class MoveWatch {
     private static final Duration USUALLY_OVER = Duration.ofSeconds(20);
 
     private volatile NodeMoves moves = NodeMoves.NONE;
     private List<Object> madeOf = List.of();
 
-    synchronized NodeMoves follow(Configuration files, Map<NodeName, NodeOffers> said, KnownHops proven, Instant now) {
-        List<Object> input = List.of(files, said, proven);
+    synchronized NodeMoves follow(
+            Configuration files, Map<NodeName, NodeOffers> offersByNode, KnownHops proven, Instant now) {
+        List<Object> input = List.of(files, offersByNode, proven);
         if (!input.equals(madeOf) || !moves.isAtRest()) {
             madeOf = input;
-            moves = moves.after(files, said, proven, now);
+            moves = moves.after(files, offersByNode, proven, now);
         }
         return moves;
     }

@@ -19,10 +19,11 @@ import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * The hosts that have become a pool though neither a label nor services.yaml asks for one. A second copy of an application with data is
- * often a mistake, so the operator is told once. Immutable and pure.
+ * The hosts that have become a pool though neither a label nor services.yaml asks for one. A second copy of an
+ * application with data is often a mistake, so the operator is notified once. Immutable and pure.
  *
- * @param told when each was told; a host stays here for as long as it is served, so that the restart of a twin is no news
+ * @param told when each host was reported; it stays here as long as it is served, so that a twin's restart is not
+ *     reported again
  */
 record NewPools(Map<String, Instant> told) {
     private static final Duration SHOWN = Duration.ofDays(1);
@@ -39,7 +40,7 @@ record NewPools(Map<String, Instant> told) {
         return new NewPools(next);
     }
 
-    /** One event for each pool that is not told yet. */
+    /** Returns one event for each pool that has not been reported yet. */
     Stream<Event> events(List<SharedRoute> routes) {
         return pools(routes)
                 .filter(pool -> !told.containsKey(pool.route().host()))
@@ -72,7 +73,7 @@ record NewPools(Map<String, Instant> told) {
                         List.of()));
     }
 
-    /** One route of each such host. */
+    /** Returns one route of each host that is a pool although no setting asks for one. */
     private static Stream<SharedRoute> pools(List<SharedRoute> routes) {
         return routes.stream()
                 .filter(route -> route.owners().size() > 1 && !route.isGone())

@@ -21,8 +21,8 @@ import org.bolabaden.outrider.registry.Registry;
 /**
  * The IP addresses of the nodes, which their requests come from. Pure.
  *
- * @param peers of each other node; empty for one whose name has not been resolved
- * @param own of this node
+ * @param peers the addresses of each other node; empty for one whose name has not been resolved
+ * @param own this node's addresses
  */
 record NodeAddresses(Map<NodeName, List<InetAddress>> peers, List<InetAddress> own) {
 
@@ -32,7 +32,7 @@ record NodeAddresses(Map<NodeName, List<InetAddress>> peers, List<InetAddress> o
     }
 
     /**
-     * By the configuration.
+     * Takes the nodes' addresses from the configuration.
      *
      * @param resolved the addresses of the host names in it
      */
@@ -43,13 +43,13 @@ record NodeAddresses(Map<NodeName, List<InetAddress>> peers, List<InetAddress> o
         return new NodeAddresses(peers, addresses(Stream.of(ownHost(settings, registry)), resolved));
     }
 
-    /** What the configuration gives as the address of a peer: IP addresses, or names. */
+    /** Returns the IP addresses or names that the configuration gives for a peer. */
     static Stream<String> hosts(NodeName node, URI url, Registry registry) {
         return Stream.concat(
                 written(node, registry).stream(), Stream.of(Endpoint.of(url).host()));
     }
 
-    /** The same of this node. */
+    /** Returns the IP address or name that the configuration gives for this node. */
     static String ownHost(NodeSettings settings, Registry registry) {
         NodeName self = registry.nameOf(settings.node());
         return written(self, registry).orElse(self.value());
@@ -73,12 +73,12 @@ record NodeAddresses(Map<NodeName, List<InetAddress>> peers, List<InetAddress> o
                 .allMatch(node -> !node.isEmpty() && node.stream().allMatch(one -> AddressRange.areWith(one, ranges)));
     }
 
-    /** Those of the other nodes as text. An address that this node has too is left out. */
+    /** Returns the other nodes' addresses as text. An address that this node has too is left out. */
     List<String> ofPeers() {
         return texts(peers.values().stream().flatMap(List::stream).filter(one -> !own.contains(one)));
     }
 
-    /** Those of all nodes as text. */
+    /** Returns the addresses of all nodes as text. */
     List<String> ofAll() {
         return texts(Stream.concat(own.stream(), peers.values().stream().flatMap(List::stream)));
     }

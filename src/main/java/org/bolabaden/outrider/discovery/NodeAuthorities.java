@@ -18,14 +18,17 @@ import org.bolabaden.outrider.registry.NodeSettings;
  */
 final class NodeAuthorities {
     private static final String COPY = "outrider-nodes.pem";
-    // A private key in the same file goes nowhere.
+    // Only the certificates are copied, so that a private key in the same file does not spread.
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----[A-Za-z0-9+/=\\s]++-----END CERTIFICATE-----");
 
     private List<Object> stamp = List.of();
     private String text = "";
 
-    /** The certificates as PEM text; empty: there is no such file. One that cannot be read for a moment keeps its last text. */
+    /**
+     * Returns the certificates as PEM text; empty if no {@code ca_file} is set. If the file cannot be read for a
+     * moment, its last text is returned.
+     */
     synchronized String text(NodeSettings settings) {
         Optional<Path> file = settings.discovery().flatMap(DiscoverySettings::caFile);
         if (file.isEmpty()) {
@@ -42,12 +45,15 @@ final class NodeAuthorities {
                 stamp = now;
             }
         } catch (IOException unreadable) {
-            // The checks of all discovered backends say so.
+            // The checks of all discovered backends report the unreadable file.
         }
         return text;
     }
 
-    /** Where HAProxy's copy is; empty: there is no {@code ca_file}, or no file for HAProxy. */
+    /**
+     * Returns the path of HAProxy's copy of the certificates; empty if there is no {@code ca_file}, or no file for
+     * HAProxy.
+     */
     static Optional<Path> copy(NodeSettings settings) {
         return settings.discovery()
                 .flatMap(DiscoverySettings::caFile)
@@ -56,7 +62,7 @@ final class NodeAuthorities {
     }
 
     /**
-     * Writes HAProxy's copy where it differs.
+     * Writes HAProxy's copy of the certificates if it differs.
      *
      * @throws IOException when it cannot be written, or there is no certificate for it
      */

@@ -6,9 +6,10 @@ import java.util.Set;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Which of the other Outriders are heard. Of a node that is in neither part, this node cannot tell yet.
+ * The other nodes whose Outrider is heard, and those whose Outrider is silent. A node in neither group is not judged
+ * yet.
  *
- * @param silent each with the time at which it was heard last
+ * @param silent the silent nodes, each with the time at which it was last heard
  */
 public record NodeContact(Set<NodeName> heard, Map<NodeName, Instant> silent) {
     static final NodeContact UNKNOWN = new NodeContact(Set.of(), Map.of());

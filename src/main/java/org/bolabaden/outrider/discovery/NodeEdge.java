@@ -16,7 +16,7 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 /**
  * The two entry points of a node's Traefik that visitors use, and where the other nodes reach them.
  *
- * @param names what Traefik calls them
+ * @param names their names in Traefik
  * @param url where the one for HTTPS is reached, or else the other
  * @param plainUrl where the one for plain HTTP is reached
  */
@@ -25,10 +25,10 @@ record NodeEdge(EntryPoints names, URI url, Optional<URI> plainUrl) {
     private static final int HTTP = 80;
 
     /**
-     * Finds them by the settings, by their usual names, or by their ports.
+     * Finds the entry points for visitors by the settings, by their usual names, or by their ports.
      *
-     * @param url where the others reach that Traefik
-     * @param named what the settings call them
+     * @param url where the other nodes reach this Traefik
+     * @param named the settings that may name the entry points
      * @param entryPoints by name
      */
     static NodeEdge find(URI url, NodeSettings.Traefik named, Map<String, EntryPoint> entryPoints) {
@@ -43,7 +43,7 @@ record NodeEdge(EntryPoints names, URI url, Optional<URI> plainUrl) {
         Optional<String> plain = named.httpEntryPoint()
                 .or(() -> at(HTTP, "web", entryPoints))
                 .filter(name -> !Optional.of(name).equals(secure));
-        // A port that is published as another one is told by that of HTTPS.
+        // If the HTTPS port is published under another number, the plain one is assumed to be published as 80.
         boolean asTheyAre = there.filter(own -> own.port() == port).isPresent();
         Optional<Integer> plainPort = plain.map(entryPoints::get).map(EntryPoint::port);
         return new NodeEdge(

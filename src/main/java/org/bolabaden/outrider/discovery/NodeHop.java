@@ -8,8 +8,9 @@ import org.bolabaden.outrider.registry.NodeName;
 /**
  * How this node passes requests on to one entry point of another node.
  *
- * @param reason why that is not the PROXY hop, with the remedy; empty: it is
- * @param broken whether both nodes are set up for the PROXY hop, and this node's proxies or a masquerade keep it from working
+ * @param reason why the PROXY hop is not used, with the remedy; empty if it is
+ * @param broken whether both nodes are set up for the PROXY hop, and this node's proxies or a masquerade keep it from
+ *     working
  * @param detour the node by way of which the requests go, since this node has no direct link
  */
 public record NodeHop(
@@ -17,9 +18,9 @@ public record NodeHop(
 
     /** The kind of hop. */
     public enum Way {
-        /** With the visitor's address: every route may go this way. */
+        /** The hop keeps the visitor's address, so every route may use it. */
         PROXY,
-        /** With this node's address: only routes that are understood may go this way. */
+        /** The owner sees this node's address, so only routes that Outrider understands may use this hop. */
         HEADERS;
 
         public String word() {

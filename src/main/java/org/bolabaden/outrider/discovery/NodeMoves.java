@@ -15,15 +15,16 @@ import org.bolabaden.outrider.registry.NodeName;
 /**
  * Keeps the way to a node that is renamed or gets another address, until the new way is proven. Immutable and pure.
  *
- * <p>Such a change reaches services.yaml on each node and the node's own watcher.yaml at different times. In between, the node's edge does
- * not match its entry, or its Outrider is not heard. A renamed node is recognised by its address. Both its names are in HAProxy's file for a
- * while, since Traefik's file names HAProxy's backends and the two files do not change at once.
+ * <p>Such a change reaches services.yaml on each node and the node's own watcher.yaml at different times. In between,
+ * the node's edge does not match its entry, or its Outrider is not heard. A renamed node is recognised by its address.
+ * Both its names are in HAProxy's file for a while, since Traefik's file names HAProxy's backends and the two files do
+ * not change at once.
  *
  * @param ways the last way to each node that was in order, under the name that the node had then
  * @param held since when requests go by a way that is no longer the node's present one
  * @param left since when a former name gets no requests
- * @param offers what the nodes say, at the ways that requests take
- * @param hops what is proven, with the ways that are held
+ * @param offers the nodes' offers, with the edges that requests really go to
+ * @param hops the proven hops, including the ways that are held
  * @param renamed the new name of each node that still gets requests under its former one
  */
 record NodeMoves(
@@ -35,21 +36,21 @@ record NodeMoves(
         Map<NodeName, NodeName> renamed) {
     static final NodeMoves NONE = new NodeMoves(Map.of(), Map.of(), Map.of(), Map.of(), KnownHops.NOTHING, Map.of());
 
-    /** The former address may be given to another machine. */
+    /** An old way is held no longer than this, because the former address may be given to another machine. */
     static final Duration LONGEST_HOLD = Duration.ofMinutes(10);
 
     private static final Duration OVERLAP = Duration.ofMinutes(1);
 
-    /** Whether time alone changes nothing. */
+    /** Returns true if no move is under way, so that the passing of time changes nothing. */
     boolean isAtRest() {
         return held.isEmpty() && left.isEmpty();
     }
 
     /**
-     * The next one.
+     * Returns the next state of the moves.
      *
-     * @param said what each node said last, this one too
-     * @param proven what the prover knows of the present ways
+     * @param said the last offers of each node, including this one
+     * @param proven the prover's results for the present ways
      */
     NodeMoves after(Configuration files, Map<NodeName, NodeOffers> said, KnownHops proven, Instant now) {
         Step step = new Step(files, said, proven, now);
@@ -80,7 +81,7 @@ record NodeMoves(
             this.words = new TreeMap<>(said);
             this.nextHops = proven;
             this.now = now;
-            choices.offers().forEach((node, word) -> present.put(node, ProvenWay.of(node, word, proven)));
+            choices.offers().forEach((node, nodeOffers) -> present.put(node, ProvenWay.of(node, nodeOffers, proven)));
             present.keySet().retainAll(peers.peers().keySet());
             nextWays.putAll(present);
         }
@@ -99,7 +100,10 @@ record NodeMoves(
             }
         }
 
-        /** The new node at the way's address. One that had a way of its own beside that way is another node. */
+        /**
+         * Finds the new name of a renamed node: the peer that now has the old way's address. A peer that already had a
+         * way of its own is another node.
+         */
         Optional<NodeName> successor(ProvenWay old) {
             Set<NodeName> earlier =
                     held.containsKey(old.node()) || left.containsKey(old.node()) ? Set.of() : ways.keySet();
@@ -110,7 +114,10 @@ record NodeMoves(
                     .findFirst();
         }
 
-        /** While the node is not heard under its new name, its last word holds as that of any silent node does. */
+        /**
+         * Keeps the way to a renamed node under its former name. Until the node is heard under its new name, its last
+         * offers hold like those of any silent node.
+         */
         void ofRenamed(ProvenWay old, NodeName name) {
             NodeName former = old.node();
             Optional<ProvenWay> fresh = Optional.ofNullable(present.get(name));
@@ -121,16 +128,17 @@ record NodeMoves(
                 nextHeld.put(former, held.getOrDefault(former, now));
                 names.put(former, name);
                 keep(old, old.carrying(fresh.map(ProvenWay::said).orElse(old.said())));
-                words.computeIfPresent(name, (_, word) -> word.withoutRoutes());
+                words.computeIfPresent(name, (_, nodeOffers) -> nodeOffers.withoutRoutes());
             } else if (!isOver(left, former, OVERLAP)) {
                 nextLeft.put(former, left.getOrDefault(former, now));
                 keep(old, old.said().withoutRoutes());
             }
         }
 
-        private void keep(ProvenWay old, NodeOffers word) {
-            nextWays.put(old.node(), new ProvenWay(old.node(), word, old.addresses(), old.proofs(), old.through()));
-            words.put(old.node(), word);
+        private void keep(ProvenWay old, NodeOffers nodeOffers) {
+            nextWays.put(
+                    old.node(), new ProvenWay(old.node(), nodeOffers, old.addresses(), old.proofs(), old.through()));
+            words.put(old.node(), nodeOffers);
             nextHops = old.in(nextHops);
         }
 

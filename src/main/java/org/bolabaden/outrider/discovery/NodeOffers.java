@@ -12,16 +12,17 @@ import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
 
 /**
- * What a node tells the others of its Traefik. Immutable.
+ * The description of a node's Traefik that the node sends to its peers. Immutable.
  *
- * @param edge where the others reach it
- * @param plainEdge where they reach it over plain HTTP; empty: nowhere
- * @param entryPoints what it calls the entry points of both
- * @param routes what it takes for them, by host and router
- * @param closed hosts that want something of visitors which no other node can pass on, such as a client certificate
- * @param home routers that this node keeps for itself
- * @param readTimeout within which a visitor has to send his request; empty: there is no limit
- * @param facts what decides which hop may be used; empty: the node runs a release that knows the hop by headers alone
+ * @param edge where the other nodes reach this Traefik
+ * @param plainEdge where they reach it over plain HTTP; empty if they cannot
+ * @param entryPoints its names for the entry points of both edges
+ * @param routes the routes that it serves for other nodes, sorted by host and router
+ * @param closed hosts that demand something of visitors which no other node can pass on, such as a client certificate
+ * @param home the routers that the node does not share
+ * @param readTimeout the time in which a visitor must send the request; empty if there is no limit
+ * @param facts the settings that decide which hop may be used; empty if the node's release knows only the hop by
+ *     headers
  * @param passed the names that other nodes pass through to it
  */
 public record NodeOffers(
@@ -41,7 +42,7 @@ public record NodeOffers(
         home = List.copyOf(home);
     }
 
-    /** Of a node that has no name to pass through. */
+    /** Creates the offers of a node that has no name to pass through. */
     public NodeOffers(
             URI edge,
             Optional<URI> plainEdge,
@@ -58,24 +59,24 @@ public record NodeOffers(
         return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
     }
 
-    /** The same at another edge. */
+    /** Returns a copy of the offers with other edge URLs. */
     NodeOffers at(URI otherEdge, Optional<URI> otherPlainEdge) {
         return new NodeOffers(otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed);
     }
 
-    /** The same with its edge alone, and nothing to serve. */
+    /** Returns a copy of the offers that keeps the edge and has no routes. */
     NodeOffers withoutRoutes() {
         return new NodeOffers(edge, plainEdge, entryPoints, List.of(), List.of(), List.of(), readTimeout, facts);
     }
 
-    /** The URL of the entry point for that scheme; empty: the node has none. */
+    /** Returns the URL of the node's entry point for that scheme; empty if it has none. */
     Optional<URI> edge(EdgeScheme scheme) {
         return Stream.concat(plainEdge.stream(), Stream.of(edge))
                 .filter(url -> scheme.word().equals(url.getScheme()))
                 .findFirst();
     }
 
-    /** What the node says of its links to the others. */
+    /** Returns the node's report of its links to the other nodes. */
     Links links() {
         return facts.map(EdgeFacts::links).orElse(Links.WHOLE);
     }
@@ -93,16 +94,17 @@ public record NodeOffers(
                 passed);
     }
 
-    /** How the entry point for that scheme is set; empty: the node has none, or does not say. */
+    /** Returns the settings of the node's entry point for that scheme; empty if it has none or does not report them. */
     Optional<EdgeFacts.Door> door(EdgeScheme scheme) {
         return facts.map(known -> known.doors().get(scheme));
     }
 
     /**
-     * A router for that host which stays at home.
+     * A router for a host that its node does not share.
      *
-     * @param rule what it takes of that host; empty: the name is each node's own, or the rule is not known
-     * @param schemes at which it listens
+     * @param rule its rule, restricted to that host; empty if each node keeps the host to itself, or the rule is
+     *     unknown
+     * @param schemes the schemes of the entry points at which it listens
      */
     public record HomeRouter(String host, int priority, String rule, Set<EdgeScheme> schemes) {
         public HomeRouter {

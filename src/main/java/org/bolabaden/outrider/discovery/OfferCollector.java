@@ -40,7 +40,7 @@ final class OfferCollector {
     }
 
     OfferRules.Judged of(TraefikConfig config) {
-        // A child router goes where its root goes.
+        // Only root routers are judged: a child router is shared if its root is.
         List<Router> roots = config.http().routers().values().stream()
                 .filter(router -> router.parentRefs().isEmpty())
                 .toList();
@@ -56,8 +56,8 @@ final class OfferCollector {
     }
 
     /**
-     * Two kinds are not worth a line: the part for another entry point of a router that Traefik has split, and a plain router that the
-     * entry point's redirect stands in for.
+     * Judges the routers that are not at an entry point for visitors. Two kinds are not reported: the part of a split
+     * router for another entry point, and a plain router that the entry point's redirect replaces.
      */
     private void judgeOthers(Stream<Router> others, List<Router> atDoors) {
         Set<String> split = atDoors.stream().map(Router::shortName).collect(Collectors.toSet());
@@ -175,7 +175,10 @@ final class OfferCollector {
                 : Map.of(scheme, leg);
     }
 
-    /** A router for HTTPS and one for HTTP with the same rule are one route. Of two for one scheme Traefik takes the higher. */
+    /**
+     * Merges two routers with the same rule into one route, such as one for HTTPS and one for HTTP. Of two routers for
+     * one scheme Traefik takes the higher.
+     */
     private static OfferedRoute both(OfferedRoute one, OfferedRoute other) {
         Comparator<OfferedRoute> leading = Comparator.comparing(OfferedRoute::mainScheme)
                 .thenComparing(

@@ -14,18 +14,18 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What a node's Traefik has had lately, as one look after the other showed it. Immutable and pure.
+ * The routes that a node's Traefik has had lately, across successive readings. Immutable and pure.
  *
- * <p>A route is gone when two looks in a row lack it. When all of a provider's routes are missing at once, more likely Traefik
- * has just started, or has lost its way to Docker: then they count as there for ten minutes. Nobody suffers from that: the
- * checks see that a node does not answer for a name.
+ * <p>A route is gone when two readings in a row lack it. If all of a provider's routes are missing at once, Traefik has
+ * more likely just started or lost its connection to Docker. They then count as present for ten minutes. That does no
+ * harm, because the checks notice a node that does not answer for a name.
  *
- * @param routes those that are there, and those that went less than ten minutes ago
- * @param missed keys of those that the last look lacked for the first time
- * @param emptied providers that had routes and have none, since when
+ * @param routes the present routes, and those that went less than ten minutes ago
+ * @param missed the keys of the routes that the last reading lacked for the first time
+ * @param emptied the providers that had routes and now have none, each with the time since when
  */
 record OfferHistory(List<OfferedRoute> routes, Set<String> missed, Map<String, Instant> emptied) {
-    /** For how long a name that nobody serves is known. */
+    /** How long a route that has gone is remembered. */
     static final Duration KEPT = Duration.ofMinutes(10);
 
     OfferHistory {
@@ -34,16 +34,16 @@ record OfferHistory(List<OfferedRoute> routes, Set<String> missed, Map<String, I
         emptied = Map.copyOf(emptied);
     }
 
-    /** What an earlier process knew. */
+    /** Starts the history with the routes that an earlier process knew. */
     static OfferHistory of(List<OfferedRoute> routes) {
         return new OfferHistory(routes, Set.of(), Map.of());
     }
 
     /**
-     * The same after a look.
+     * Returns the history after one more reading of Traefik.
      *
-     * @param offered what it found
-     * @param providers those that gave Traefik any router
+     * @param offered the routes that the reading found
+     * @param providers the providers that gave Traefik any router
      */
     OfferHistory seen(List<OfferedRoute> offered, Set<String> providers, Instant now) {
         Map<String, OfferedRoute> before =
@@ -77,7 +77,10 @@ record OfferHistory(List<OfferedRoute> routes, Set<String> missed, Map<String, I
         return new OfferHistory(next, lacking, empty);
     }
 
-    /** An earlier release left the entry point's name in front of some routers. Such a route keeps its age and its excuses. */
+    /**
+     * Finds the key that an earlier release gave the route, which for some routers began with the entry point's name.
+     * Such a route keeps its age and its excuses.
+     */
     private String formerKey(OfferedRoute route, List<OfferedRoute> offered) {
         return routes.stream()
                 .filter(old -> old.isUnderSameRule(route) && old.router().endsWith("-" + route.router()))
@@ -87,13 +90,16 @@ record OfferHistory(List<OfferedRoute> routes, Set<String> missed, Map<String, I
                 .orElse(route.key());
     }
 
-    /** The same without those: their routers are there, and for this node alone now, so that nobody else may ask them. */
+    /**
+     * Returns the history without these routes. Their routers still exist but are no longer shared, so no other node
+     * may send them requests.
+     */
     OfferHistory without(Set<String> keys) {
         return new OfferHistory(
                 routes.stream().filter(route -> !keys.contains(route.key())).toList(), missed, emptied);
     }
 
-    /** Whether what went then is forgotten. */
+    /** Returns true if a route that went at that time is forgotten by now. */
     static boolean isOver(Instant gone, Instant now) {
         return !gone.plus(KEPT).isAfter(now);
     }

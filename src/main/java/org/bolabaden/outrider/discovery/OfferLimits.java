@@ -6,11 +6,11 @@ import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.traefik.model.Protocol;
 import org.bolabaden.outrider.traefik.model.Rule;
 
-/** What an offer may have, since its texts go into the proxies' files of every node. Pure. */
+/** Validates offers, whose texts go into the proxies' files of every node. Pure. */
 final class OfferLimits {
     private static final Pattern PRINTABLE = Pattern.compile("[\\x20-\\x7e]{1,10000}");
     private static final Pattern PATH = Pattern.compile("/[\\x21-\\x7e]{0,1000}");
-    // Far from where the next lower priority, or Traefik's own, would overflow.
+    // The limit on priorities is far from where the next lower priority, or Traefik's own, would overflow.
     private static final int HIGHEST_PRIORITY = Integer.MAX_VALUE / 2 + 1;
 
     private OfferLimits() {}
@@ -38,7 +38,7 @@ final class OfferLimits {
                 && (router.rule().isEmpty() || isRule(router.rule(), router.host()));
     }
 
-    /** Whether Traefik takes the rule, and it takes no other host's requests. */
+    /** Returns true if Traefik accepts the rule, and the rule takes no other host's requests. */
     static boolean isRule(String rule, String host) {
         return isName(rule)
                 && Rule.fault(rule, Protocol.HTTP).isEmpty()
@@ -53,7 +53,7 @@ final class OfferLimits {
         return PRINTABLE.matcher(text).matches();
     }
 
-    /** Whether it is a host name with a domain. */
+    /** Returns true if the text is a host name with a domain. */
     static boolean isFullName(String host) {
         return host.indexOf('.') > 0
                 && HostName.isValid(host)

@@ -16,18 +16,18 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  * Says of each router that a Traefik has whether the other nodes can serve it too, and if not, why. Pure.
  *
  * @param self this node
- * @param names what services.yaml says of hosts and middlewares
+ * @param names the rules of services.yaml for hosts and middlewares
  * @param nodes where requests of other nodes come from
  */
 record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
 
     /**
-     * The result.
+     * The routers of a Traefik, sorted into shared and unshared ones.
      *
-     * @param offered by host and router
-     * @param home the other routers
+     * @param offered the shared routes, by host and router
+     * @param home the routers that are not shared
      * @param closed hosts that no other node may answer for
-     * @param containers what is behind the routes, by the keys of their routes
+     * @param containers the containers behind the routes, by the routes' keys
      * @param wide the routers for visitors that take hosts which they do not name
      */
     record Judged(
@@ -37,7 +37,7 @@ record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
             Map<String, OwnContainer> containers,
             List<WideRouter> wide) {
 
-        /** The keys of the routes that work here, and are for this node alone. */
+        /** Returns the keys of the routes that work on this node and are not shared. */
         Set<String> kept() {
             Set<String> keys = home.stream()
                     .flatMap(one -> one.hosts().stream().map(host -> host + " " + one.router()))

@@ -3,9 +3,10 @@ package org.bolabaden.outrider.discovery;
 /**
  * The router that takes a route's requests at one of the owner's two entry points.
  *
- * @param priority that router's
+ * @param priority that router's priority
  * @param highest the highest priority among it and the routers that its needs come from
- * @param tlsOptions the name of its TLS options with their provider, or {@code default}; empty: it has no TLS, or the owner does not say
+ * @param tlsOptions the name of its TLS options with their provider, or {@code default}; empty if it has no TLS, or the
+ *     owner does not say
  */
 public record OfferedLeg(int priority, int highest, String tlsOptions, HopNeeds needs) {
 

@@ -11,21 +11,21 @@ import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.RouteGuard;
 
 /**
- * Requests for one host that a node's Traefik takes, and offers to take from the other nodes.
+ * The requests for one host that a node's Traefik serves, and offers to serve for the other nodes.
  *
- * @param router that takes them, with its provider; the one for HTTPS where there are two
- * @param service that it leads to, without its provider
- * @param port at which the application listens; 0: Traefik does not say
- * @param rule which requests they are, in the syntax of Traefik 3
- * @param whole whether it takes every request for that host
- * @param path at which a check reaches it; empty: the rule asks for more than host and path
- * @param guard what may answer in place of the application
- * @param http2 whether it needs HTTP/2 all the way
- * @param sticky whether a visitor stays with one container
- * @param legs the schemes that it is served by, at least one
- * @param since when that node's Traefik had it first
- * @param gone when it had it no longer; empty: it has it
- * @param copies what its labels say of its copies on other nodes
+ * @param router the router that takes them, with its provider; the one for HTTPS if there are two
+ * @param service the Traefik service that it leads to, without its provider
+ * @param port the port at which the application listens; 0 if Traefik does not show it
+ * @param rule the rule of these requests, in the syntax of Traefik 3
+ * @param whole true if the route takes every request for that host
+ * @param path the path at which a check reaches the route; empty if the rule asks for more than host and path
+ * @param guard the kind of middleware that may answer in place of the application
+ * @param http2 true if the route needs HTTP/2 all the way
+ * @param sticky true if a visitor stays with one container
+ * @param legs the route's router for each scheme that it is served by, at least one
+ * @param since when that node's Traefik first had the route
+ * @param gone when the route disappeared; empty while it exists
+ * @param copies its labels' setting for copies on other nodes
  */
 public record OfferedRoute(
         String router,
@@ -50,7 +50,7 @@ public record OfferedRoute(
         legs = Collections.unmodifiableMap(new EnumMap<>(legs));
     }
 
-    /** One whose labels say nothing of its copies. */
+    /** Creates a route whose labels have no setting for copies. */
     public OfferedRoute(
             String router,
             String service,
@@ -68,7 +68,7 @@ public record OfferedRoute(
         this(router, service, port, rule, host, whole, path, guard, http2, sticky, legs, since, gone, Copies.UNSAID);
     }
 
-    /** Whether an answer may come from a login: every guard may be one. */
+    /** Returns true if an answer may come from a login. Every guard may be one. */
     public boolean login() {
         return guard != RouteGuard.NONE;
     }
@@ -77,12 +77,15 @@ public record OfferedRoute(
         return Optional.ofNullable(legs.get(scheme));
     }
 
-    /** HTTPS where it has that. Checks go by this scheme. */
+    /** Returns HTTPS if the route has it, and else HTTP. Checks use this scheme. */
     EdgeScheme mainScheme() {
         return legs.keySet().iterator().next();
     }
 
-    /** The address ranges that it lets in, by the first scheme that has a list; empty: all addresses. */
+    /**
+     * Returns the address ranges that the route lets in, from the first scheme that has a list; empty if it lets in
+     * all.
+     */
     List<String> allowed() {
         return legs.values().stream()
                 .map(leg -> leg.needs().allowed())
@@ -91,12 +94,12 @@ public record OfferedRoute(
                 .orElse(List.of());
     }
 
-    /** The provider that gave it to Traefik: {@code docker}. */
+    /** Returns the provider of the route's router, such as {@code docker}. */
     String provider() {
         return router.substring(router.lastIndexOf('@') + 1);
     }
 
-    /** What identifies it for as long as a node has it. */
+    /** Returns the key that identifies the route as long as a node has it. */
     String key() {
         return host + " " + router;
     }
@@ -110,7 +113,7 @@ public record OfferedRoute(
         return host.equals(other.host) && rule.equals(other.rule);
     }
 
-    /** Whether the labels of both describe one application. */
+    /** Returns true if the labels of both routes describe the same application. */
     boolean isOfTheSame(OfferedRoute other) {
         return router.equals(other.router)
                 && service.equals(other.service)
@@ -118,7 +121,7 @@ public record OfferedRoute(
                 && allowed().equals(other.allowed());
     }
 
-    /** The same with what carries over from an earlier look: its age, and its excuses. */
+    /** Returns the route with the age and the excuses that it had in an earlier reading. */
     OfferedRoute after(OfferedRoute known) {
         Map<EdgeScheme, OfferedLeg> next = new EnumMap<>(legs);
         next.replaceAll((scheme, leg) -> known.leg(scheme)
@@ -131,7 +134,7 @@ public record OfferedRoute(
         return with(legs, since, Optional.of(when));
     }
 
-    /** The same, served by that scheme too. */
+    /** Returns a copy of the route that is served by that scheme too. */
     OfferedRoute with(EdgeScheme scheme, OfferedLeg leg) {
         Map<EdgeScheme, OfferedLeg> next = new EnumMap<>(legs);
         next.put(scheme, leg);

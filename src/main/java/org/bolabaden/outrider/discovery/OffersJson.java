@@ -18,17 +18,18 @@ import org.bolabaden.outrider.registry.EntryPoints;
 import org.bolabaden.outrider.registry.HostName;
 
 /**
- * {@link NodeOffers} as JSON, a part of what a node tells its peers. A route that cannot be is left out, and the others hold.
+ * Writes and reads {@link NodeOffers} as JSON, a part of a node's report to its peers. An invalid route is left out,
+ * and the others hold.
  *
- * <p>A release that knows the hop by headers alone passes on all of {@code routes}. So routes that this would open to strangers stand in
- * {@code guarded_routes}, which it does not read.
+ * <p>A release that knows only the hop by headers passes on all of {@code routes}. So routes that this would open to
+ * strangers are in {@code guarded_routes}, which that release does not read.
  */
 public final class OffersJson {
     private static final int MOST = 10_000;
 
     private OffersJson() {}
 
-    /** Writes them into that node; equal offers give equal text. */
+    /** Writes the offers into a JSON object. Equal offers give equal text. */
     public static void write(NodeOffers offers, ObjectNode into) {
         into.put("edge", offers.edge().toString());
         offers.plainEdge().ifPresent(url -> into.put("plain_edge", url.toString()));
@@ -62,7 +63,7 @@ public final class OffersJson {
         router.schemes().stream().sorted().map(EdgeScheme::word).forEach(into.putArray("schemes")::add);
     }
 
-    /** Reads them; empty: there are none. */
+    /** Reads a node's offers; empty if the JSON has none. */
     public static Optional<NodeOffers> read(JsonNode from) {
         return url(from.path("edge"))
                 .map(edge -> new NodeOffers(

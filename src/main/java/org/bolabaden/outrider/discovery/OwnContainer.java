@@ -11,10 +11,10 @@ import org.bolabaden.outrider.traefik.model.Passage;
 import org.bolabaden.outrider.traefik.model.TraefikService;
 
 /**
- * What is behind a route of this node, as its Traefik describes it.
+ * The container behind a route of this node, as its Traefik describes it.
  *
  * @param kind what Traefik does with the route's requests
- * @param ports of the servers that Traefik holds for healthy
+ * @param ports the addresses of the servers that Traefik considers healthy
  * @param login whether a middleware may answer in the container's place
  * @param mayWake whether a middleware may start the container for a request, as Sablier does
  */
@@ -27,11 +27,11 @@ public record OwnContainer(Kind kind, List<Endpoint> ports, boolean login, boole
 
     /** What Traefik does with the route's requests. */
     public enum Kind {
-        /** It sends them to servers. Without a healthy one it answers 503. */
+        /** Traefik sends the requests to servers, and answers 503 if none is healthy. */
         SERVERS,
-        /** It answers them itself, as with a redirect. */
+        /** Traefik answers the requests itself, as with a redirect. */
         INTERNAL,
-        /** Its API does not tell where they go. */
+        /** Traefik's API does not show where the requests go. */
         UNKNOWN
     }
 
@@ -71,7 +71,7 @@ public record OwnContainer(Kind kind, List<Endpoint> ports, boolean login, boole
         }
     }
 
-    /** The first port that has an IP address. A name may be one that only Traefik's network resolves. */
+    /** Returns the first server that is given by IP address. A name may be one that only Traefik's network resolves. */
     Optional<Endpoint> address() {
         return ports.stream().filter(port -> HostName.isAddress(port.host())).findFirst();
     }

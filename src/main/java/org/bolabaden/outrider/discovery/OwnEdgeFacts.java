@@ -18,7 +18,7 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /** Reads the {@link EdgeFacts} of this node from its Traefik and its settings. Pure. */
 final class OwnEdgeFacts {
-    // Earlier releases log an error when a TCP service has no server.
+    // Traefik before this release logs an error when a TCP service has no server.
     private static final TraefikVersion QUIET = new TraefikVersion(3, 6, 0);
     private static final List<String> EVERY_ADDRESS = List.of("0.0.0.0/0", "::/0");
     private static final List<String> ENCODED_CHARACTERS = List.of(
@@ -61,7 +61,7 @@ final class OwnEdgeFacts {
                 Links.WHOLE);
     }
 
-    /** The file in which the PROXY hop stands; empty: Outrider drives no HAProxy with such a file. */
+    /** Returns the HAProxy file that contains the PROXY hop; empty if Outrider drives no HAProxy with such a file. */
     static Optional<Path> haproxyFile(NodeSettings settings) {
         return settings.templates().stream()
                 .filter(template -> template.input().equals("builtin:haproxy-tcp")
@@ -87,7 +87,7 @@ final class OwnEdgeFacts {
                 door.tlsOptions().orElse(""));
     }
 
-    /** The addresses that are trusted, as ranges. */
+    /** Returns the address ranges that an entry point trusts. */
     static List<String> ranges(EntryPoint.Trust trust) {
         return trust.insecure() ? EVERY_ADDRESS : trust.trustedIps();
     }

@@ -30,11 +30,11 @@ final class OwnOffers {
     private volatile Runnable again = () -> {};
 
     /**
-     * The result of the last configuration that was judged.
+     * The result of judging Traefik's last configuration.
      *
-     * @param offers what the other nodes are told; empty if Traefik was never read
+     * @param offers the offers for the other nodes; empty if Traefik was never read
      * @param home the routers that are not shared
-     * @param containers what is behind the routes, by the keys of their routes
+     * @param containers the containers behind the routes, by the routes' keys
      */
     record Seen(Optional<NodeOffers> offers, List<AtHome> home, Map<String, OwnContainer> containers) {}
 
@@ -63,13 +63,13 @@ final class OwnOffers {
         return seen;
     }
 
-    /** What Traefik's settings mean in a fleet; empty if Traefik was never read. */
+    /** Returns the advice on Traefik's settings for a fleet; empty if Traefik was never read. */
     Optional<EdgeAdvice> advice() {
         return advice;
     }
 
     /**
-     * Judges a configuration.
+     * Judges a configuration of this node's Traefik, and updates the offers.
      *
      * @param url where the other nodes reach this Traefik
      * @param tlsChallenge tells whether a certificate resolver uses TLS-ALPN-01; may ask Traefik
@@ -107,12 +107,12 @@ final class OwnOffers {
                         || now.settings().traefik().certificateResolver().isPresent()));
     }
 
-    /** What this node tells of its links to the others. */
+    /** Returns the links to other nodes that this node reports. */
     Links links() {
         return seen.offers().map(NodeOffers::links).orElse(Links.WHOLE);
     }
 
-    /** Tells these links from now on. */
+    /** Reports these links to the other nodes from now on. */
     void tell(Links links) {
         if (!links.equals(links())) {
             synchronized (this) {
@@ -156,7 +156,7 @@ final class OwnOffers {
     private void publish(Seen next) {
         boolean news =
                 !next.offers().equals(seen.offers()) || !next.containers().equals(seen.containers());
-        // Equal offers stay the same object, which is compared at no cost.
+        // Unchanged offers keep their object, so that later comparisons succeed by identity.
         seen = news ? next : new Seen(seen.offers(), next.home(), seen.containers());
         if (news) {
             changed.run();

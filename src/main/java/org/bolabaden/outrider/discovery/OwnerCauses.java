@@ -14,7 +14,10 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.RouteLeg;
 import org.bolabaden.outrider.registry.Service;
 
-/** The names whose visitors reach different containers by different nodes, against what labels or services.yaml ask for. Pure. */
+/**
+ * Finds the names whose visitors reach different containers depending on the node, against what labels or services.yaml
+ * ask for. Pure.
+ */
 record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
     Stream<Cause> all() {
         return Stream.of(
@@ -47,7 +50,7 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
                 .filter(any -> shown);
     }
 
-    /** Whether this node's routers stand above its own label. */
+    /** Returns true if Outrider's routers on this node rank above the label that made the claim. */
     private boolean isPassedOver(Claim claim) {
         return state.shared().routes().stream()
                 .filter(route -> route.route().host().equals(claim.host())

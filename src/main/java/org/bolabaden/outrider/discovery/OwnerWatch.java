@@ -21,7 +21,10 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.PeerList;
 
-/** Finds the dead nodes, tells when a name changes its owner or becomes a pool, and keeps both on the disk. */
+/**
+ * Finds the dead nodes, and reports when a name changes its owner or becomes a pool. It keeps the dead nodes and the
+ * reported pools on disk.
+ */
 final class OwnerWatch {
     private final Path stateDirectory;
     private final EventSink events;
@@ -30,13 +33,13 @@ final class OwnerWatch {
     private final DeadNodes dead;
     private volatile NewPools pools;
 
-    // Of discovery's worker.
+    // The fields below are used only by discovery's worker.
     private final LastResult<Map<NodeName, DeadNodes.Sign>> lastSigns = new LastResult<>();
     private OwnersFile written;
     private Optional<Set<String>> moved = Optional.empty();
 
     /**
-     * Knows what an earlier process knew.
+     * Starts with the dead nodes and pools that an earlier process saved.
      *
      * @param changed is run when a node is found dead, or alive again
      */
@@ -50,11 +53,14 @@ final class OwnerWatch {
         this.pools = new NewPools(written.pools());
     }
 
-    /** The words from the disk. If this node has been renamed since, its own routes keep their age. */
+    /**
+     * Returns the stored offers with this node's own under its present name, so that its routes keep their age after a
+     * renaming.
+     */
     Map<NodeName, NodeOffers> underPresentName(NodeName self, Map<NodeName, NodeOffers> stored) {
-        Map<NodeName, NodeOffers> words = new TreeMap<>(stored);
-        written.self().map(words::remove).ifPresent(own -> words.put(self, own));
-        return words;
+        Map<NodeName, NodeOffers> offers = new TreeMap<>(stored);
+        written.self().map(offers::remove).ifPresent(own -> offers.put(self, own));
+        return offers;
     }
 
     Map<NodeName, Instant> dead() {
@@ -70,7 +76,10 @@ final class OwnerWatch {
                         () -> signs(state.files(), state.choices().offers())));
     }
 
-    /** An edge that is not the node's own is not asked. */
+    /**
+     * Returns the address at which each peer is tried for a sign of life. An edge that is not the peer's own is not
+     * used.
+     */
     private static Map<NodeName, DeadNodes.Sign> signs(Configuration files, Map<NodeName, NodeOffers> accepted) {
         Map<NodeName, DeadNodes.Sign> signs = new HashMap<>();
         PeerList.of(files.settings(), files.registry())
@@ -82,12 +91,12 @@ final class OwnerWatch {
         return signs;
     }
 
-    /** Tells what is new in that state, and writes the file if it has to. */
+    /** Emits the events for new pools and moved names, and writes {@code owners.json} if it has changed. */
     void tell(DiscoveredState state) {
         List<SharedRoute> routes = state.shared().routes();
         pools.events(routes).forEach(events::emit);
         pools = pools.after(routes, clock.instant());
-        tellMoves(state.shared().refused());
+        reportMoves(state.shared().refused());
         OwnersFile next = new OwnersFile(Optional.of(state.self()), dead.all(), pools.told());
         if (!next.equals(written) || kept.isBehind()) {
             written = next;
@@ -95,8 +104,8 @@ final class OwnerWatch {
         }
     }
 
-    /** What had moved before this process began was told then. */
-    private void tellMoves(List<Refusal> refused) {
+    /** Reports the names that have moved to another node. Moves from before this process began were reported then. */
+    private void reportMoves(List<Refusal> refused) {
         Map<String, String> replaced = refused.stream()
                 .filter(refusal -> refusal.kind() == Refusal.Kind.REPLACED)
                 .collect(Collectors.toMap(refusal -> refusal.claim().host(), Refusal::reason, (first, _) -> first));
@@ -108,7 +117,7 @@ final class OwnerWatch {
         moved = Optional.of(replaced.keySet());
     }
 
-    /** For {@code status}; any thread. */
+    /** Returns the findings on owners and pools for {@code status}. Thread-safe. */
     List<Cause> causes(DiscoveredState state, Instant now) {
         return Stream.concat(
                         new OwnerCauses(state.self(), state, now).all(),

@@ -18,17 +18,20 @@ import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What this node remembers of the owners of names: {@code owners.json} in the state directory.
+ * The content of {@code owners.json} in the state directory, with which this node remembers the owners of names.
  *
- * @param self what this node was called
+ * @param self the name that this node had
  * @param dead the dead nodes, each with its last sign of life
- * @param pools the hosts of which the operator was told that they are a pool, and when
+ * @param pools the hosts that were reported as pools, each with the time of the report
  */
 record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, Map<String, Instant> pools) {
     private static final String NAME = "owners.json";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Empty if the file is missing or broken. Deaths are then found anew, and pools are told once more. */
+    /**
+     * Reads the file; the result is empty if it is missing or broken. Dead nodes are then found anew, and pools are
+     * reported once more.
+     */
     static OwnersFile read(Path stateDirectory) {
         try {
             JsonNode root = JsonFile.read(stateDirectory.resolve(NAME));
@@ -51,7 +54,7 @@ record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, Map<Stri
         return times;
     }
 
-    /** Writes it, whole and on the disk when it returns. */
+    /** Writes the file atomically. It is on the disk when this method returns. */
     void write(Path stateDirectory) throws IOException {
         ObjectNode root = JSON.createObjectNode();
         self.ifPresent(node -> root.put("node", node.value()));

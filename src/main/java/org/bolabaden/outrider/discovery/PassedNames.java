@@ -28,26 +28,26 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 /** Connects {@link PassThrough} with what discovery knows of this node's Traefik and of the fleet. */
 final class PassedNames {
     private final PassThrough through;
-    private final Runnable news;
+    private final Runnable onOffersChanged;
 
-    // Of the poller's thread.
+    // Only the poller's thread uses this field.
     private Optional<Judgement> last = Optional.empty();
-    // Of discovery's thread.
+    // Only discovery's thread uses the next two fields.
     private final LastResult<PassFleet> fleets = new LastResult<>();
-    private PassedOffers told;
+    private PassedOffers lastOffers;
 
     /** Cached result, reused until the configuration or the rules change. */
     private record Judgement(OwnSharing policy, Optional<String> visitors, OwnNames names) {}
 
     /**
-     * Wraps it.
+     * Wraps a {@link PassThrough}.
      *
-     * @param news is run when this node has something else to tell the others
+     * @param onOffersChanged is run when this node's offers of passed names have changed
      */
-    PassedNames(PassThrough through, Runnable news) {
+    PassedNames(PassThrough through, Runnable onOffersChanged) {
         this.through = through;
-        this.news = news;
-        this.told = through.offers();
+        this.onOffersChanged = onOffersChanged;
+        this.lastOffers = through.offers();
     }
 
     PassThrough through() {
@@ -72,15 +72,15 @@ final class PassedNames {
         through.take(judged.names());
     }
 
-    /** Brings the routers in line with what the nodes say. */
+    /** Brings the pass-through routers in line with the nodes' offers. */
     void follow(Configuration now, HopChoices fleet) {
         through.follow(
                 fleets.of(List.of(now, fleet), () -> fleet(now.registry(), fleet)),
                 now.settings().templates());
         PassedOffers offers = through.offers();
-        if (!offers.equals(told)) {
-            told = offers;
-            news.run();
+        if (!offers.equals(lastOffers)) {
+            lastOffers = offers;
+            onOffersChanged.run();
         }
     }
 
@@ -89,14 +89,14 @@ final class PassedNames {
                 .flatMap(PassedNames::claimedHosts)
                 .collect(Collectors.toSet());
         Map<NodeName, PassFleet.Peer> peers = new TreeMap<>();
-        fleet.offers().forEach((node, said) -> peers.put(node, peer(said, claimed, fleet.known())));
+        fleet.offers().forEach((node, nodeOffers) -> peers.put(node, peer(nodeOffers, claimed, fleet.known())));
         peers.remove(fleet.self());
         NameOwners owners = new NameOwners(files, NodeStates.ALL_ALIVE);
         Map<NodeName, Set<String>> refused = new TreeMap<>();
         fleet.offers()
-                .forEach((node, said) -> refused.put(
+                .forEach((node, nodeOffers) -> refused.put(
                         node,
-                        claimedHosts(said)
+                        claimedHosts(nodeOffers)
                                 .filter(host -> owners.whyNot(host, node).isPresent())
                                 .collect(Collectors.toSet())));
         return new PassFleet(
@@ -107,26 +107,29 @@ final class PassedNames {
                 fleet.nodes().ofAll());
     }
 
-    private static Stream<String> claimedHosts(NodeOffers said) {
-        return said.passed().claims().stream().map(claim -> claim.name().host());
+    private static Stream<String> claimedHosts(NodeOffers nodeOffers) {
+        return nodeOffers.passed().claims().stream().map(claim -> claim.name().host());
     }
 
-    private static PassFleet.Peer peer(NodeOffers said, Set<String> claimed, KnownHops known) {
-        Endpoint edge = Endpoint.of(said.edge());
+    private static PassFleet.Peer peer(NodeOffers nodeOffers, Set<String> claimed, KnownHops known) {
+        Endpoint edge = Endpoint.of(nodeOffers.edge());
         return new PassFleet.Peer(
                 NodeAddresses.addresses(Stream.of(edge.host()), known.resolved()).stream()
                         .findFirst()
                         .map(address -> new Endpoint(HostResolver.text(address), edge.port())),
-                said.passed(),
-                said.routes().stream()
+                nodeOffers.passed(),
+                nodeOffers.routes().stream()
                         .filter(route -> claimed.contains(route.host()) && TcpNames.servesHttps(route))
                         .map(OfferedRoute::host)
                         .collect(Collectors.toSet()),
-                said.facts().map(facts -> facts.doors().toString()).orElse(""),
-                said.facts().filter(EdgeFacts::quiet).isPresent());
+                nodeOffers.facts().map(facts -> facts.doors().toString()).orElse(""),
+                nodeOffers.facts().filter(EdgeFacts::quiet).isPresent());
     }
 
-    /** The routers that stay at home: those of the list that are not passed through, and the TCP and UDP routers that are not. */
+    /**
+     * Returns the routers that no other node serves: the HTTP routers of the list that are not passed through, and the
+     * TCP and UDP routers that are not.
+     */
     List<AtHome> home(List<AtHome> byHttp) {
         return Stream.concat(
                         byHttp.stream().filter(one -> !through.hasJudged(one.router()) || isPlain(one)),

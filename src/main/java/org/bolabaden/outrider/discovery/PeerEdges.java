@@ -31,15 +31,15 @@ record PeerEdges(NodeSettings settings, Registry registry, Map<String, List<Inet
         Set<String> names = new TreeSet<>(Set.of(NodeAddresses.ownHost(settings, registry)));
         PeerList.of(settings, registry)
                 .forEach((node, url) -> NodeAddresses.hosts(node, url, registry).forEach(names::add));
-        offers.forEach((node, said) -> {
-            edges(said).map(url -> Endpoint.of(url).host()).forEach(names::add);
-            unresolved.foreign(node, said).ifPresent(any -> names.add(node.value()));
+        offers.forEach((node, nodeOffers) -> {
+            edges(nodeOffers).map(url -> Endpoint.of(url).host()).forEach(names::add);
+            unresolved.foreign(node, nodeOffers).ifPresent(any -> names.add(node.value()));
         });
         names.removeIf(HostName::isAddress);
         return names;
     }
 
-    /** The offers without those of peers whose edge is not their own. */
+    /** Returns the offers, without those of peers whose edge is not at their own address. */
     Map<NodeName, NodeOffers> accepted(Map<NodeName, NodeOffers> offers) {
         NodeName self = registry.nameOf(settings.node());
         Map<NodeName, NodeOffers> accepted = new TreeMap<>(offers);
@@ -62,8 +62,10 @@ record PeerEdges(NodeSettings settings, Registry registry, Map<String, List<Inet
                 + ", or its address under nodes: in services.yaml";
     }
 
-    private Optional<URI> foreign(NodeName node, NodeOffers said) {
-        return edges(said).filter(url -> !isOf(node, Endpoint.of(url).host())).findFirst();
+    private Optional<URI> foreign(NodeName node, NodeOffers nodeOffers) {
+        return edges(nodeOffers)
+                .filter(url -> !isOf(node, Endpoint.of(url).host()))
+                .findFirst();
     }
 
     private boolean isOf(NodeName node, String host) {
@@ -82,7 +84,7 @@ record PeerEdges(NodeSettings settings, Registry registry, Map<String, List<Inet
         return Stream.concat(addresses, Stream.of(node.value())).distinct().toList();
     }
 
-    private static Stream<URI> edges(NodeOffers said) {
-        return Stream.concat(Stream.of(said.edge()), said.plainEdge().stream());
+    private static Stream<URI> edges(NodeOffers nodeOffers) {
+        return Stream.concat(Stream.of(nodeOffers.edge()), nodeOffers.plainEdge().stream());
     }
 }

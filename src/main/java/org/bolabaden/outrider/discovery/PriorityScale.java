@@ -2,10 +2,10 @@ package org.bolabaden.outrider.discovery;
 
 /** The numbers that a router's priority can be. They skip 0, which Traefik takes for "the length of the rule". */
 final class PriorityScale {
-    /** Of Outrider's router for hosts that no node serves, and of most users' catch-alls. */
+    /** The priority of Outrider's router for hosts that no node serves, and of most users' catch-alls. */
     static final int CATCH_ALL = 1;
 
-    /** Of Outrider's routers for the host patterns of services.yaml. */
+    /** The priority of Outrider's routers for the host patterns of services.yaml. */
     static final int PATTERNS = 2;
 
     private PriorityScale() {}

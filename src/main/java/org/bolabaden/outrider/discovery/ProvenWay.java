@@ -17,9 +17,10 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * How this node reaches another one at one moment: its name, its edge, and what is proven of the way there. Immutable and pure.
+ * How this node reaches another one at one moment: its name, its edge, and what is proven of the way there. Immutable
+ * and pure.
  *
- * @param addresses of its edge
+ * @param addresses the addresses of its edge
  * @param through the entry points that this node reaches through its HAProxy
  */
 record ProvenWay(
@@ -28,7 +29,7 @@ record ProvenWay(
         List<InetAddress> addresses,
         Map<NodeDoor, HopProof> proofs,
         Set<NodeDoor> through) {
-    /** With the proofs that were made at the edge's present address. */
+    /** Describes the way to a node, with the proofs that were made at its edge's present address. */
     static ProvenWay of(NodeName node, NodeOffers said, KnownHops hops) {
         List<InetAddress> addresses = NodeAddresses.addresses(Stream.of(host(said)), hops.resolved());
         Set<String> texts = addresses.stream().map(HostResolver::text).collect(Collectors.toSet());
@@ -49,12 +50,18 @@ record ProvenWay(
         return said.edge().equals(other.said.edge()) && Set.copyOf(addresses).equals(Set.copyOf(other.addresses));
     }
 
-    /** The prover may drop its proofs a moment before the change that causes it is seen here. */
+    /**
+     * Falls back on the earlier way's proofs if this one has none. The prover may drop its proofs a moment before the
+     * change that causes it is seen here.
+     */
     ProvenWay orProvenAs(ProvenWay earlier) {
         return proofs.isEmpty() ? new ProvenWay(node, said, addresses, earlier.proofs, earlier.through) : this;
     }
 
-    /** Whether requests can change over from the other way: this one is tried, and HAProxy has it if it is to carry them. */
+    /**
+     * Returns true if requests can switch from the old way to this one: this way has been tried, and HAProxy has it if
+     * HAProxy is to carry them.
+     */
     boolean canReplace(ProvenWay old) {
         return !addresses.isEmpty()
                 && old.proofs.keySet().stream()
@@ -68,12 +75,15 @@ record ProvenWay(
                 .isPresent();
     }
 
-    /** What the node says now, at this way's edge. */
+    /** Returns the node's latest offers with this way's edge in them. */
     NodeOffers carrying(NodeOffers latest) {
         return latest.at(said.edge(), said.plainEdge());
     }
 
-    /** Those hops with this way in place of the node's present one. The node's name stands for the addresses, so its edge is accepted. */
+    /**
+     * Returns the hops with this way in place of the node's present one. The node's name resolves to this way's
+     * addresses, so that its edge is accepted.
+     */
     KnownHops in(KnownHops hops) {
         Map<String, List<InetAddress>> resolved = new TreeMap<>(hops.resolved());
         resolved.put(node.value(), addresses);

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.ownership.Refusal;
 import org.bolabaden.outrider.registry.Forwarding;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** What follows for this node from the claims that do not serve. Pure. */
+/** Works out what this node must do about the claims that were refused their name. Pure. */
 record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusal> refused) {
     /** The guarded paths of nodes that a host's {@code nodes} leave out. Their requests would fall to the owner's open router. */
     Stream<Unserved> unserved() {
@@ -48,7 +48,7 @@ record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusal> refu
                 .map(leg -> new Forwarding.Closed(claim.host(), claim.requests().rule(), leg.getKey(), leg.getValue()));
     }
 
-    /** This node's routes that the others do not serve because the name is not theirs. */
+    /** Returns this node's routes that the other nodes do not serve because the name belongs to another node. */
     Stream<AtHome> atHome(List<OfferedRoute> own) {
         return refused.stream()
                 .filter(refusal -> refusal.claim().node().equals(self) && refusal.kind() != Refusal.Kind.WRITTEN)

@@ -25,7 +25,10 @@ record RequestRouters(DiscoveredState state, List<AtHome> home, AskedRequest req
     /** A router for the request's host, with the priority that it has on one host. */
     record Candidate(Rule rule, int priority, Rival.Kind kind, boolean login, RequestTaker taker) {}
 
-    /** Empty if no router takes it. One that takes it from some addresses only is named if no other takes it from all. */
+    /**
+     * Returns the service or router that gets the request; empty if no router takes it. A router that takes it only
+     * from some addresses is named if no other takes it from all.
+     */
     Optional<RequestTaker> taker() {
         Optional<Candidate> first = Stream.of(Rule.Answer.YES, Rule.Answer.PERHAPS)
                 .flatMap(wanted -> request.schemes().stream()

@@ -2,9 +2,9 @@ package org.bolabaden.outrider.discovery;
 
 import org.bolabaden.outrider.registry.ServiceName;
 
-/** What gets a request at this node. */
+/** The service or router that gets a request at this node. */
 public sealed interface RequestTaker {
-    /** A service, which is discovered or written in services.yaml. */
+    /** The request goes to a service, which is discovered or written in services.yaml. */
     record OfService(ServiceName name) implements RequestTaker {}
 
     /**

@@ -9,26 +9,29 @@ import org.bolabaden.outrider.registry.NodeName;
 /**
  * One of the routers, on any node, that may take requests for a host.
  *
- * @param rule what it takes of that host; empty if that is not known
+ * @param rule its rule, restricted to that host; empty if that is not known
  * @param priority as its own node has it
  */
 record Rival(String rule, int priority, Kind kind) {
 
-    /** What stands for the router in this node's Traefik. */
+    /** The form in which a router appears in this node's Traefik. */
     enum Kind {
         /** A label of this node that is shared. */
         LABEL,
-        /** A router of this node that stays at home. */
+        /** A router of this node that is not shared. */
         HOME,
         /** A router of Outrider's, which passes the requests on or refuses them. */
         STAND_IN,
         /** A router of this node that takes hosts which it does not name. */
         WIDE,
-        /** Nothing: the router went lately and may come back, or its own node gets the requests anyway. */
+        /**
+         * This node has no router for it: the router went lately and may come back, or its own node gets the requests
+         * anyway.
+         */
         NONE
     }
 
-    /** All of one host at one entry point, as that node sees them. */
+    /** Returns all routers for one host at one entry point, as this node sees them. */
     static List<Rival> of(NodeName self, EdgeScheme scheme, HostOffers host) {
         List<NodeOffers.HomeRouter> refused =
                 new HomeShadows(self, host).refused(scheme).toList();
@@ -58,7 +61,7 @@ record Rival(String rule, int priority, Kind kind) {
                 .map(router -> new Rival(router.rule(), router.priority(), kind));
     }
 
-    /** Returns true if this node's Traefik has a router for it. */
+    /** Returns true if this node's Traefik has a router for this rival. */
     boolean takesRequests() {
         return kind != Kind.NONE;
     }

@@ -20,12 +20,15 @@ import org.bolabaden.outrider.traefik.model.Rule;
 final class RouteClaims {
     private RouteClaims() {}
 
-    /** Without the routes that are forgotten by now, and without the hosts that a node's TLS options keep at home. */
-    static Map<Claim, OfferedRoute> of(Map<NodeName, NodeOffers> words, Instant now) {
+    /**
+     * Returns the claims with their routes, except for forgotten routes and for hosts that a node's TLS options keep
+     * from being shared.
+     */
+    static Map<Claim, OfferedRoute> of(Map<NodeName, NodeOffers> offersByNode, Instant now) {
         Set<String> closed = new HashSet<>();
-        words.values().forEach(word -> closed.addAll(word.closed()));
+        offersByNode.values().forEach(offers -> closed.addAll(offers.closed()));
         Map<Claim, OfferedRoute> claims = new LinkedHashMap<>();
-        words.forEach((node, word) -> word.routes().stream()
+        offersByNode.forEach((node, offers) -> offers.routes().stream()
                 .filter(route -> !closed.contains(route.host()))
                 .filter(route -> route.gone()
                         .filter(gone -> OfferHistory.isOver(gone, now))
@@ -34,7 +37,7 @@ final class RouteClaims {
         return claims;
     }
 
-    /** Those of the nodes whose edge is accepted. */
+    /** Returns the claims of the nodes whose edge is accepted. */
     static HeardClaims heard(NodeSettings settings, Registry files, SharedServices.Known known, Instant now) {
         Map<NodeName, NodeOffers> accepted =
                 HopChoices.of(settings, files, known.offers(), known.hops()).offers();

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.ServiceName;
 
-/** Tells what changed about the routes that all nodes share. Pure. */
+/** Makes the events for changes of the routes that all nodes share. Pure. */
 final class RouteEvents {
     private RouteEvents() {}
 
@@ -31,11 +31,11 @@ final class RouteEvents {
                         .service(name)
                         .reason("no node has it any more: visitors get 503 for ten minutes, then it is forgotten"));
             }
-            List<NodeName> apart = route.contesting();
-            List<NodeName> apartBefore = was.map(SharedRoute::contesting).orElse(List.of());
-            if (!apart.isEmpty() && !apart.equals(apartBefore)) {
+            List<NodeName> contesting = route.contesting();
+            List<NodeName> contestingBefore = was.map(SharedRoute::contesting).orElse(List.of());
+            if (!contesting.isEmpty() && !contesting.equals(contestingBefore)) {
                 events.add(Event.warn("route_contested").service(name).reason(contest(route)));
-            } else if (apart.isEmpty() && !apartBefore.isEmpty()) {
+            } else if (contesting.isEmpty() && !contestingBefore.isEmpty()) {
                 events.add(Event.info("route_settled").service(name).reason("all nodes that have it have the same"));
             }
         });
@@ -45,14 +45,14 @@ final class RouteEvents {
     private static String contest(SharedRoute route) {
         Map.Entry<NodeName, OfferedRoute> other =
                 route.apart().entrySet().iterator().next();
-        return other.getKey() + " has another application there (" + said(other.getValue()) + ") than "
-                + nodes(route.nodes()) + " (" + said(route.route())
+        return other.getKey() + " has another application there (" + describe(other.getValue()) + ") than "
+                + nodes(route.nodes()) + " (" + describe(route.route())
                 + "), and serves it to its own visitors alone: give one of them another host name, or say in"
                 + " services.yaml whose it is: http: {" + route.route().host() + ": {nodes: ["
                 + nodes(route.nodes()) + "]}}";
     }
 
-    private static String said(OfferedRoute route) {
+    private static String describe(OfferedRoute route) {
         return "router " + route.router() + ", service " + route.service() + ", port " + route.port()
                 + (route.allowed().isEmpty() ? "" : ", for " + String.join(", ", route.allowed()));
     }

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.RouteGuard;
 
 /**
- * An {@link OfferedRoute} as JSON. The flat fields are those that the release with the hop by headers alone reads and writes. {@code legs}
- * has the same for each scheme, with its {@link HopNeeds}.
+ * Writes and reads an {@link OfferedRoute} as JSON. The flat fields are for the release that knows only the hop by
+ * headers. {@code legs} repeats them for each scheme, with its {@link HopNeeds}.
  */
 final class RouteJson {
     private static final int LONGEST_CAUSE = 2_000;
@@ -67,7 +67,7 @@ final class RouteJson {
         route.legs().forEach((scheme, leg) -> write(leg, legs.putObject(scheme.word())));
     }
 
-    /** Leaves out what is as usual: a node may have thousands of routes. */
+    /** Writes a leg without the fields that have their usual values, because a node may have thousands of routes. */
     private static void write(OfferedLeg leg, ObjectNode into) {
         HopNeeds needs = leg.needs();
         into.put("priority", leg.priority());
@@ -88,7 +88,7 @@ final class RouteJson {
         }
     }
 
-    /** Empty where the JSON describes no route that may stand in a proxy's configuration. */
+    /** Reads a route; empty if the JSON describes none that is safe to put into a proxy's configuration. */
     static Optional<OfferedRoute> read(JsonNode from) {
         try {
             OfferedRoute route = new OfferedRoute(
@@ -122,7 +122,10 @@ final class RouteJson {
         return route.at("/notes/guard").asText().equals(RouteGuard.LOGIN.word()) ? RouteGuard.LOGIN : RouteGuard.OTHER;
     }
 
-    /** A word of a later release is taken for the strictest one that an offer can have. */
+    /**
+     * Reads the setting for copies. An unknown value from a later release is taken for the strictest one that an offer
+     * can have.
+     */
     private static Copies copies(JsonNode word) {
         if (word.isMissingNode()) {
             return Copies.UNSAID;
@@ -182,7 +185,7 @@ final class RouteJson {
                         from.path("excused").asBoolean()));
     }
 
-    /** A need of a later release is taken for the strictest one. */
+    /** Reads the level of a hop's needs. An unknown value from a later release is taken for the strictest one. */
     private static HopNeeds.Level level(String word) {
         return switch (word) {
             case "nothing" -> HopNeeds.Level.NOTHING;

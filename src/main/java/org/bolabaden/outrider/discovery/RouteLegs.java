@@ -22,7 +22,10 @@ import org.bolabaden.outrider.registry.RouteLeg;
  */
 record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOffers host) {
 
-    /** Empty where no owner serves that scheme, or this node has no container and may reach no owner. */
+    /**
+     * Returns how this node serves the route at this entry point. It is empty if no owner serves that scheme, or this
+     * node has no container and may reach no owner.
+     */
     Optional<RouteLeg> leg() {
         List<NodeName> proxy = others().filter(
                         node -> hops.goesByProxy(door(node)) && barred(node).isEmpty())
@@ -49,7 +52,7 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
                         !byProxy ? RouteLeg.Way.HEADERS : isPool() ? RouteLeg.Way.PROXY_POOL : RouteLeg.Way.PROXY));
     }
 
-    /** Where there is no {@link #leg}: why visitors do not get the route from this node. */
+    /** Returns why visitors do not get the route from this node, for a route without a {@link #leg}. */
     Optional<Unserved> unserved() {
         return others().filter(node -> !shared.isGone() && !shared.apart().containsKey(hops.self()))
                 .flatMap(node -> whyNotByHeaders(node).map(why -> new Unserved(closed(), node, why)).stream())
@@ -95,7 +98,7 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
                                                 + " on the way there has another application under this name; remove that one, or mend the link"));
     }
 
-    /** What this release does not know of the node's offer, with the remedy. */
+    /** Returns the parts of the node's offer that this release does not know, with the remedy. */
     private Optional<String> unknown(NodeName node) {
         return offered(node)
                 .map(OfferedLeg::needs)
@@ -109,7 +112,10 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
         return edges;
     }
 
-    /** Nodes that had the route lately count too, so that the restart of a twin reloads no HAProxy. A cookie takes a pool from the start. */
+    /**
+     * Returns true if the route needs a pool in HAProxy. Nodes that had the route lately count too, so that a twin's
+     * restart reloads no HAProxy. A sticky cookie needs a pool from the start.
+     */
     private boolean isPool() {
         long claims = host.routes().entrySet().stream()
                 .filter(one -> !one.getKey().equals(hops.self())

@@ -24,10 +24,11 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
- * Makes the service of a shared route. Its backends are this node, if it has the container, and the owners that it may reach. Pure.
+ * Makes the service of a shared route. Its backends are this node, if it has the container, and the owners that it may
+ * reach. Pure.
  *
- * @param rules what services.yaml says of discovered hosts
- * @param containers of this node, by the keys of their routes
+ * @param rules the rules of services.yaml for discovered hosts
+ * @param containers this node's containers, by the keys of their routes
  */
 record RouteService(
         NodeSettings settings, DiscoveryRules rules, HopChoices hops, Map<String, OwnContainer> containers) {
@@ -65,7 +66,7 @@ record RouteService(
     }
 
     private Backend backend(ServiceName name, NodeName node, OfferedRoute own, ServedHost wanted) {
-        NodeOffers said = Objects.requireNonNull(hops.offers().get(node));
+        NodeOffers nodeOffers = Objects.requireNonNull(hops.offers().get(node));
         boolean here = node.equals(hops.self());
         Backend through = EdgeBackend.of(
                 new EdgeBackend.Asked(
@@ -80,7 +81,7 @@ record RouteService(
                         hops.detour(node).isPresent()),
                 node,
                 here,
-                hops.edge(new NodeDoor(node, own.mainScheme())).orElse(said.edge()),
+                hops.edge(new NodeDoor(node, own.mainScheme())).orElse(nodeOffers.edge()),
                 settings.discovery().flatMap(DiscoverySettings::caFile),
                 rules.schedule());
         return Optional.ofNullable(containers.get(own.key()))

@@ -11,20 +11,20 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.RouteLeg;
 
 /**
- * Where this node's routers for other nodes' routes stand among its labels, for one host at one entry point. Pure.
+ * Ranks this node's routers for other nodes' routes among its labels, for one host at one entry point. Pure.
  *
- * <p>The routes of a host keep the order that they have on one host. A router that stands in for a label has that label's priority. Where
- * there is room it has one less, so that a twin which starts on this node serves at once. It stands below this node's own label, and
- * above it while the container is sick, drained or away.
+ * <p>The routes of a host keep the order that they have on one host. A router that stands in for a label has that
+ * label's priority. Where there is room it has one less, so that a twin which starts on this node serves at once. It
+ * stands below this node's own label, and above it while the container is sick, drained or away.
  *
- * <p>There is no number between 10 and 11. So a router that has to share its number with a higher route leaves that route's requests out
- * of its rule: see {@link #except}.
+ * <p>There is no number between 10 and 11. So a router that has to share its number with a higher route leaves that
+ * route's requests out of its rule: see {@link #except}.
  *
  * @param labels this node's own routes for the host
  */
 record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> labels, List<Rival> rivals) {
 
-    /** Of one host, by what the nodes offer for it. */
+    /** Creates the ranking for one host, from the nodes' offers for it. */
     static RouterPriorities of(NodeName self, EdgeScheme scheme, HostOffers host) {
         List<OfferedRoute> labels = host.routesOf(self).stream()
                 .filter(route -> route.leg(scheme).isPresent())
@@ -49,7 +49,10 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
                 : standingIn(claimed);
     }
 
-    /** For a router that this node does not have: one below it, unless another route or its guard may need that place. */
+    /**
+     * Returns the priority of a stand-in for another node's router: one below that router's, unless another route or
+     * its guard may need that number.
+     */
     int standingIn(int priority) {
         boolean taken = priority - 1 <= PriorityScale.PATTERNS
                 || rivals.stream().anyMatch(other -> other.priority() < priority && other.priority() >= priority - 2);
@@ -57,9 +60,10 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
     }
 
     /**
-     * Just above this node's own label, or the one that it had lately: a container that comes back shall be checked first.
+     * Returns the priority just above this node's own label. A label that the node had lately counts too, so that a
+     * container which comes back is checked before it serves.
      *
-     * @return empty where this node has no such label, or a router with an unknown rule stands right there
+     * @return empty if this node has no such label, or a router with an unknown rule has that priority
      */
     OptionalInt above(SharedRoute shared) {
         return served(shared).stream()
@@ -69,8 +73,9 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
     }
 
     /**
-     * The rules of requests that the route's routers leave to others, because the numbers cannot say so. These are the higher routes that
-     * they may share a number with. They are also this node's labels of equal priority: two nodes would hand their requests to and fro.
+     * Returns the rules that the route's routers must exclude, because priorities alone cannot express the order. These
+     * are the rules of higher routes that may share a priority with them, and of this node's labels of equal priority,
+     * whose requests two nodes would hand to and fro.
      */
     List<String> except(SharedRoute shared) {
         int claimed = claimed(shared);
@@ -84,7 +89,9 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
         return Stream.concat(equal, higher).map(Rival::rule).distinct().sorted().toList();
     }
 
-    /** The router above this node's own label, where that label cares for the visitor's address. */
+    /**
+     * Returns the guard router that ranks above this node's own label, if that label depends on the visitor's address.
+     */
     Optional<RouteLeg.Guard> guard(SharedRoute shared) {
         return own(shared)
                 .flatMap(label -> label.leg(scheme))
@@ -116,13 +123,19 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
                 .mapToInt(OfferedLeg::priority);
     }
 
-    /** A catch-all that names the host is not meant: it is there for requests that no other router takes. */
+    /**
+     * Returns true if an unshared router has this rule and priority. A catch-all that names the host does not count: it
+     * is there for requests that no other router takes.
+     */
     private boolean isKeptAtHome(String rule, int priority) {
         return rivals.contains(new Rival(rule, priority, Kind.HOME))
                 && !rivals.contains(new Rival(rule, priority, Kind.WIDE));
     }
 
-    /** Traefik would choose by chance. The route names its host, so it shall have the requests. */
+    /**
+     * Returns true if a catch-all has this priority, so that Traefik would choose by chance. The route names its host,
+     * so it should get the requests.
+     */
     private boolean tiesWithCatchAll(int priority) {
         return priority == PriorityScale.CATCH_ALL || rivals(Kind.WIDE).anyMatch(wide -> wide.priority() == priority);
     }
@@ -133,7 +146,7 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
                         other -> OfferLimits.isRule(other.rule(), shared.route().host()));
     }
 
-    /** The routers with the next higher priority, but for the route's own twins. */
+    /** Returns the routers with the next higher priority, except the route's own twins. */
     private Stream<Rival> nextAbove(SharedRoute shared, int priority) {
         int next = PriorityScale.above(priority);
         boolean twinThere = claims(shared).anyMatch(claim -> claim == next);

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.traefik.ChallengeRouters;
 
-/** Keeps the relay for HTTP-01 and Traefik's routers to it for as long as that Traefik lets others answer its challenges. */
+/** Keeps the HTTP-01 relay and Traefik's routers to it, as long as Traefik lets other routers answer its challenges. */
 final class SharedChallenges implements AutoCloseable {
     private final ChallengeRelay relay;
     private volatile Optional<String> fault = Optional.empty();
@@ -20,11 +20,11 @@ final class SharedChallenges implements AutoCloseable {
     }
 
     /**
-     * Compares, and changes what differs.
+     * Opens or closes the relay and writes or removes its routers, as the settings require.
      *
-     * @param traefik how this node's is set
-     * @param own what this node tells the others
-     * @param all what all nodes tell
+     * @param traefik the settings of this node's Traefik
+     * @param own this node's offers
+     * @param all the offers of all nodes
      */
     void keep(NodeSettings settings, EdgeSettings traefik, NodeOffers own, Collection<NodeOffers> all) {
         try {
@@ -36,7 +36,7 @@ final class SharedChallenges implements AutoCloseable {
                 int port = relay.open(
                         api,
                         all.stream()
-                                .flatMap(word -> word.plainEdge().stream())
+                                .flatMap(offers -> offers.plainEdge().stream())
                                 .distinct()
                                 .toList());
                 boolean everywhere = HostName.isAddress(api.host())
@@ -57,7 +57,7 @@ final class SharedChallenges implements AutoCloseable {
         }
     }
 
-    /** Why that did not work. */
+    /** Returns why the relay or its routers could not be set up. */
     Optional<String> fault() {
         return fault;
     }

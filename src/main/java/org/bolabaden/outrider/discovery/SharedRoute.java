@@ -10,14 +10,14 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * A route as all nodes serve it: the same one, whoever offers it.
+ * A route as all nodes serve it, merged from the equal offers of its owners.
  *
- * @param name of the service that it becomes
- * @param owners the nodes that have it, each with its word; where none has it, those that had it last. With one copy at
- *     a time they are in the order of their turns
- * @param apart nodes that have another application under the same name, each with its word
- * @param listed the nodes that services.yaml gives the host to; empty: it does not say
- * @param copies what the owners' labels say of the host
+ * @param name the name of the service that it becomes
+ * @param owners the nodes that have the route, each with its offer; if none has it, those that had it last. With one
+ *     copy at a time they are in the order of their turns
+ * @param apart the nodes that have another application under the same name, each with its offer
+ * @param listed the nodes that services.yaml gives the host to; empty if it names none
+ * @param copies the owners' setting for copies of the host
  */
 record SharedRoute(
         ServiceName name,
@@ -25,12 +25,12 @@ record SharedRoute(
         Map<NodeName, OfferedRoute> apart,
         List<NodeName> listed,
         Copies copies) {
-    /** What the first one says: all that counts is the same of each. */
+    /** Returns the first owner's offer. All owners agree in everything that matters. */
     OfferedRoute route() {
         return owners.values().iterator().next();
     }
 
-    /** When the first of them had it. */
+    /** Returns when the first of the owners got the route. */
     Instant since() {
         return owners.values().stream()
                 .map(OfferedRoute::since)
@@ -42,12 +42,14 @@ record SharedRoute(
         return List.copyOf(owners.keySet());
     }
 
-    /** Those with another application of which nobody has said that it is meant so. */
+    /**
+     * Returns the nodes that have another application under this name, unless services.yaml says which nodes own it.
+     */
     List<NodeName> contesting() {
         return listed.isEmpty() ? List.copyOf(apart.keySet()) : List.of();
     }
 
-    /** Whether that node has the route, as an owner or apart. */
+    /** Returns true if that node has the route, as an owner or with another application. */
     boolean isClaimedBy(NodeName node) {
         return owners.containsKey(node) || apart.containsKey(node);
     }
@@ -57,7 +59,10 @@ record SharedRoute(
         return apart.containsKey(node) && !listed.isEmpty() && !listed.contains(node);
     }
 
-    /** The same with a displaced node among its owners: that node's routers can stand above its label, as for a sick twin. */
+    /**
+     * Returns the route with a displaced node counted among its owners, so that this node's routers can rank above its
+     * label as for a sick twin.
+     */
     SharedRoute asTwin(NodeName node) {
         if (!displaces(node)) {
             return this;

@@ -22,19 +22,19 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * What all nodes serve: a named route for each group of twins that {@link NameOwners} lets serve. Pure, and the same on every node that
- * heard the same words.
+ * The routes that all nodes serve: one named route for each group of twins that {@link NameOwners} lets serve. Pure,
+ * and equal on all nodes that have the same offers.
  *
- * @param routes by the names of their services
- * @param refused the claims that get no visitors of other nodes
+ * @param routes sorted by the names of their services
+ * @param refused the claims that get no visitors from other nodes
  */
 record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
 
     private static final int LONGEST_NAME = 253;
 
-    /** By the words of every node. */
-    static SharedRoutes of(Map<NodeName, NodeOffers> words, NameOwners owners, Instant now) {
-        Map<Claim, OfferedRoute> offered = RouteClaims.of(words, now);
+    /** Merges the offers of all nodes into shared routes. */
+    static SharedRoutes of(Map<NodeName, NodeOffers> offersByNode, NameOwners owners, Instant now) {
+        Map<Claim, OfferedRoute> offered = RouteClaims.of(offersByNode, now);
         Ownership ownership = owners.of(offered.keySet());
         Map<String, List<Refusal>> refused = ownership.refused().stream()
                 .collect(Collectors.groupingBy(refusal -> refusal.claim().host()));
@@ -57,7 +57,7 @@ record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
         return new SharedRoutes(List.copyOf(routes), ownership.refused());
     }
 
-    /** The strictest word of any owner holds for all routes of the host. */
+    /** Returns each host's setting for copies. The strictest setting of any owner holds for all routes of the host. */
     private static Map<String, Copies> copies(Ownership ownership) {
         Map<String, Copies> copies = new HashMap<>();
         ownership.served().stream()
@@ -93,7 +93,7 @@ record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
         return into;
     }
 
-    /** The host's own, for what takes all of it; else with the router's behind it. */
+    /** Names a route's service: by the host alone if the route takes all of it, and else by host and router. */
     private static ServiceName name(OfferedRoute route, Set<ServiceName> taken) {
         String router = route.router().replaceFirst("@[^@]*$", "").replaceAll("[^A-Za-z0-9.-]", "-");
         return Optional.of(route.host())

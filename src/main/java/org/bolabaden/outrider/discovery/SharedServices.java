@@ -23,20 +23,21 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * The registry that runs: a service for each route that this node shares with the others, beside the services of the files.
+ * The registry that runs: a service for each route that this node shares with the others, beside the services of the
+ * files.
  *
- * @param routes those that this node serves
+ * @param routes the shared routes that this node serves
  * @param unserved the routes of other nodes that it refuses
  * @param refused the claims of all nodes that do not serve
- * @param registry with the services of the routes; the files' own where nothing is discovered
+ * @param registry the files' registry plus the services of the routes; unchanged if nothing is discovered
  */
 record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Refusal> refused, Registry registry) {
 
     /**
-     * All that discovery knows.
+     * Discovery's knowledge of the fleet.
      *
-     * @param offers what each node says of its Traefik
-     * @param containers of this node, by the keys of their routes
+     * @param offers the offers of each node
+     * @param containers this node's containers, by the keys of their routes
      * @param authorities the certificates of {@code discovery.ca_file}
      * @param nodes which nodes are dead or renamed
      */
@@ -48,9 +49,9 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Re
             NodeStates nodes) {}
 
     /**
-     * Makes it. Pure.
+     * Adds a service for each shared route to the registry. Pure.
      *
-     * @param files what services.yaml says
+     * @param files the registry of services.yaml
      */
     static SharedServices of(NodeSettings settings, Registry files, Known known, Instant now) {
         if (settings.discovery().isEmpty()) {
@@ -100,7 +101,7 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Re
                 routes, unserved, all.refused(), with(files, discovered, forwarding(settings, hops, closed, known)));
     }
 
-    /** The highest one for each rule and scheme: several nodes may have such a router. */
+    /** Keeps the highest refusing router for each rule and scheme, since several nodes may have such a router. */
     private static List<Forwarding.Closed> distinct(Stream<Forwarding.Closed> closed) {
         Map<String, Forwarding.Closed> first = new LinkedHashMap<>();
         closed.forEach(one -> first.merge(
@@ -138,7 +139,7 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Re
                 .forEach(service -> all.put(service.name(), service));
         all.putAll(discovered);
         files.services().forEach(all::putIfAbsent);
-        // Of texts, so that it is the same in every process.
+        // The mark is a hash of texts, so that it is equal in every process.
         int mark = forwarding.toString().hashCode();
         for (Service service : discovered.values()) {
             mark = 31 * mark + (service.name() + " " + service.route() + service.backends()).hashCode();

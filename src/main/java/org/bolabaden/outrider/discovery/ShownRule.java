@@ -3,13 +3,16 @@ package org.bolabaden.outrider.discovery;
 import java.util.List;
 import org.bolabaden.outrider.traefik.model.Rule;
 
-/** A rule for logs and answers. The value that a rule expects of a header or a query may be a key that passes a login. Pure. */
+/**
+ * Prepares a rule for logs and API answers. It hides the value that the rule expects of a header or a query, which may
+ * be a key that passes a login. Pure.
+ */
 public final class ShownRule {
     private static final String HIDDEN = "***";
 
     private ShownRule() {}
 
-    /** The rule of an offered route, with those values hidden. */
+    /** Returns the rule of an offered route with its header and query values hidden. */
     public static String of(String rule) {
         Rule read = Rule.asWritten(rule);
         return read.matchers().anyMatch(ShownRule::hasValue) ? hidden(read).text() : rule;

@@ -7,25 +7,26 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Nodes that answer, and say nothing of their Traefik. Discovery may be off there; or the sidecar has just begun without its state
- * directory, and has not seen its Traefik yet. So what such a node said before holds for ten minutes: its Traefik may serve all the
- * same, and the checks see whether it does. Not for several threads.
+ * Tracks the nodes that answer but report nothing of their Traefik. Discovery may be off there, or the sidecar has just
+ * started without its state directory and has not read its Traefik yet. So such a node's earlier offers hold for ten
+ * minutes: its Traefik may still serve, and the checks show whether it does. Not thread-safe.
  */
 final class SilentNodes {
     private final Map<NodeName, Instant> since = new HashMap<>();
 
     /**
-     * What holds of a node that was heard.
+     * Returns the offers that count for a node that has just been heard.
      *
-     * @param said by it now; empty: nothing
-     * @param before what held until now
+     * @param reported the offers in its present report; empty if it has none
+     * @param before the offers that counted until now
      */
-    Optional<NodeOffers> holding(NodeName node, Optional<NodeOffers> said, Optional<NodeOffers> before, Instant now) {
-        if (said.isPresent() || before.isEmpty()) {
+    Optional<NodeOffers> holding(
+            NodeName node, Optional<NodeOffers> reported, Optional<NodeOffers> before, Instant now) {
+        if (reported.isPresent() || before.isEmpty()) {
             since.remove(node);
-            return said;
+            return reported;
         }
         Instant silent = since.computeIfAbsent(node, first -> now);
-        return before.filter(word -> !OfferHistory.isOver(silent, now));
+        return before.filter(offers -> !OfferHistory.isOver(silent, now));
     }
 }

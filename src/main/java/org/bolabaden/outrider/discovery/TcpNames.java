@@ -19,7 +19,7 @@ record TcpNames(Set<String> hosts) {
 
     static TcpNames of(NodeName self, Map<NodeName, NodeOffers> offers, Map<String, HostOffers> http) {
         Set<String> hosts = new HashSet<>();
-        offers.forEach((node, said) -> said.passed().claims().stream()
+        offers.forEach((node, nodeOffers) -> nodeOffers.passed().claims().stream()
                 .filter(claim -> claim.name().port() == SniName.VISITORS)
                 .filter(claim -> node.equals(self)
                         ? claim.kind() == NameClaim.Kind.TCP
@@ -46,7 +46,9 @@ record TcpNames(Set<String> hosts) {
         return scheme == EdgeScheme.HTTPS && hosts.contains(host);
     }
 
-    /** The routes of other nodes that this node does not serve over HTTPS for that reason. */
+    /**
+     * Returns the routes of other nodes that this node does not serve over HTTPS because a TCP router has their host.
+     */
     Stream<Unserved> unserved(NodeName self, SharedRoute shared) {
         OfferedRoute route = shared.route();
         return shared.owners().keySet().stream()

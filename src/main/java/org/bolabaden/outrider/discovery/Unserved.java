@@ -7,7 +7,7 @@ import org.bolabaden.outrider.registry.NodeName;
  * A route of another node that this node refuses, because the hop to that node would not be safe for it.
  *
  * @param requests which requests are refused
- * @param node that has the route
+ * @param node the node that has the route
  * @param reason the cause and its remedies
  */
 public record Unserved(Forwarding.Closed requests, NodeName node, String reason) {}

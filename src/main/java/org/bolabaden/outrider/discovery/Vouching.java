@@ -3,7 +3,10 @@ package org.bolabaden.outrider.discovery;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The routes that this node vouches for: their containers are well, and its Traefik leads to them. Safe for use by several threads. */
+/**
+ * The routes that this node vouches for: their containers are healthy, and its Traefik leads to them. Safe for use by
+ * several threads.
+ */
 final class Vouching {
     private Set<String> well = Set.of();
     private Set<String> misrouted = Set.of();

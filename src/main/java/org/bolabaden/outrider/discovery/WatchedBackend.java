@@ -7,18 +7,19 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.Backend;
 
 /**
- * A discovered container for which no check is written.
+ * A discovered container that has no check in services.yaml.
  *
- * @param backend its node is the owner, and its address the edge by which this node reaches it
+ * @param backend the backend, whose node is the owner and whose address is the edge by which this node reaches it
  * @param route the key by which the owner vouches for it
  * @param twin whether its visitors could go to another node
  * @param gone whether the owner's Traefik has lost the route
- * @param container what is behind the route; empty: it is another node's, or this node's Traefik does not show it now
+ * @param container the container behind the route; empty if it is another node's, or this node's Traefik does not show
+ *     it now
  */
 public record WatchedBackend(
         Backend backend, String route, boolean twin, boolean gone, Optional<OwnContainer> container) {
 
-    /** Those of the routes that this node serves. Pure. */
+    /** Returns the watched backends of the routes that this node serves. Pure. */
     static List<WatchedBackend> all(SharedServices shared, Map<String, OwnContainer> containers) {
         return shared.routes().stream()
                 .flatMap(route -> shared.registry().service(route.name()).stream()

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.traefik.model.Rule;
  */
 public record WideRouter(String router, Optional<Rule> rule, int priority, EdgeScheme scheme) {
 
-    /** What it takes of that host; empty if it takes nothing. */
+    /** Returns this router restricted to that host; empty if it takes none of the host's requests. */
     Optional<NodeOffers.HomeRouter> at(String host) {
         if (rule.filter(known -> !known.mayTake(host)).isPresent()) {
             return Optional.empty();

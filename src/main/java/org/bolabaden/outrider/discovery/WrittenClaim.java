@@ -15,7 +15,10 @@ record WrittenClaim(Service service, String host) {
                 .map(service -> new WrittenClaim(service, request.host()));
     }
 
-    /** By the order that the planner of routers gives them: guards first, then the user's routers, then patterns and catch-alls. */
+    /**
+     * Returns true if that router gets the request before the service does. The order is the router planner's: guards
+     * first, then the user's routers, then patterns and catch-alls.
+     */
     boolean losesTo(Candidate router) {
         boolean guarded = service.site().isGuarded()
                 || service.middlewares().filter(names -> !names.isEmpty()).isPresent();

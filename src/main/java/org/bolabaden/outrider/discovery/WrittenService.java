@@ -10,28 +10,27 @@ import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
 
 /**
- * An http service that services.yaml has, beside what containers' labels say of its host names. The file decides; labels may show
- * that it is out of date.
+ * An HTTP service of services.yaml, compared with the labels that have its host names. The file decides, but labels may
+ * show that it is out of date.
  *
- * @param name of the service
- * @param nodes where it runs by services.yaml
+ * @param nodes the nodes on which it runs according to services.yaml
  * @param labelled the nodes whose Traefik has one of its names from labels
  */
 public record WrittenService(String name, SortedSet<NodeName> nodes, SortedSet<NodeName> labelled) {
-    /** All of them, in the file's order. Pure. */
-    public static List<WrittenService> of(Registry files, Map<NodeName, NodeOffers> words) {
+    /** Returns all HTTP services of services.yaml, in the file's order. Pure. */
+    public static List<WrittenService> of(Registry files, Map<NodeName, NodeOffers> offersByNode) {
         return files.services().values().stream()
                 .filter(service -> service.section() == Section.HTTP)
-                .map(service -> of(service, words))
+                .map(service -> of(service, offersByNode))
                 .toList();
     }
 
-    private static WrittenService of(Service service, Map<NodeName, NodeOffers> words) {
+    private static WrittenService of(Service service, Map<NodeName, NodeOffers> offersByNode) {
         SortedSet<NodeName> nodes = new TreeSet<>();
         service.backends().forEach(backend -> nodes.add(backend.node()));
         SortedSet<NodeName> labelled = new TreeSet<>();
-        words.forEach((node, word) -> {
-            if (word.routes().stream().anyMatch(route -> route.gone().isEmpty() && service.isCalled(route.host()))) {
+        offersByNode.forEach((node, offers) -> {
+            if (offers.routes().stream().anyMatch(route -> route.gone().isEmpty() && service.isCalled(route.host()))) {
                 labelled.add(node);
             }
         });

@@ -16,12 +16,12 @@ final class ClaimAges {
     private final Map<SniName, Instant> since = new HashMap<>();
     private final Map<SniName, Instant> gone = new HashMap<>();
 
-    /** Begins with what an earlier process claimed. */
+    /** Starts with the claims of an earlier process. */
     ClaimAges(List<NameClaim> known) {
         known.forEach(claim -> since.put(claim.name(), claim.since()));
     }
 
-    /** The claims with their ages. */
+    /** Returns the claims, each with the time since which this node has had its name. */
     List<NameClaim> of(Collection<NameClaim> claims, Instant now) {
         Set<SniName> present = claims.stream().map(NameClaim::name).collect(Collectors.toSet());
         since.keySet().removeIf(name -> gone.getOrDefault(name, now).plus(KEPT).isBefore(now));

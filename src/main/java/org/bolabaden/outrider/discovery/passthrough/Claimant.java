@@ -8,14 +8,17 @@ import org.bolabaden.outrider.registry.NodeName;
 
 /** Another node that has routers for a name. */
 record Claimant(NodeName node, PassFleet.Peer peer, NameClaim claim) {
-    /** As on one host; among equals the oldest, so that a new twin changes nothing. */
+    /**
+     * Orders claimants as Traefik would on one host. Among equals the oldest comes first, so that a new twin changes
+     * nothing.
+     */
     static final Comparator<Claimant> FIRST = Comparator.comparing(
                     (Claimant one) -> one.claim().kind())
             .thenComparing(one -> one.claim().priority(), Comparator.reverseOrder())
             .thenComparing(one -> one.claim().since())
             .thenComparing(Claimant::node);
 
-    /** Where its connections go; empty while the node's name is not resolved. */
+    /** Returns the address to which connections for this claimant go; empty while the node's name is not resolved. */
     Optional<PortProofs.Way> way() {
         int port = claim.name().port();
         return peer.edge()

@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * Connects to this node's containers that have a twin, since Traefik keeps the router of a container that has stopped listening. A
- * container that was never reached is never down: Outrider may have no way into its network. For one thread, which it blocks.
+ * Connects to this node's containers that have a twin, since Traefik keeps the router of a container that has stopped
+ * listening. A container that was never reached is never down: Outrider may have no way into its network. It blocks,
+ * and is not thread-safe.
  */
 final class ContainerChecks {
     private static final int CONNECT_MILLIS = 500;

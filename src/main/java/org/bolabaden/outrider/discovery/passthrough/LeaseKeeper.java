@@ -41,23 +41,23 @@ final class LeaseKeeper {
         return stored;
     }
 
-    /** Why Traefik's file cannot be written. */
+    /** Returns why the file with the pass-through routers cannot be written. */
     Optional<String> fault() {
         return fault;
     }
 
-    /** Whether a step waits for Traefik to load the router file. Any thread. */
+    /** Returns true if the next step waits for Traefik to load the router file. Thread-safe. */
     boolean awaitsTraefik() {
         return purging || !stored.leases().ending().isEmpty();
     }
 
-    /** Takes the mark of the router file that Traefik has; empty: it has none. Any thread. */
+    /** Takes the mark of the router file that Traefik has loaded; empty if it has loaded none. Thread-safe. */
     void seen(OptionalLong mark) {
         loaded = mark.orElse(UNSEEN);
         purging &= mark.isPresent();
     }
 
-    /** Takes a step, and returns what becomes of each name. */
+    /** Advances the leases, writes the routers, and returns what happens to the connections for each name. */
     List<PassedName> follow(PassPlan plan, PortProofs.Known ways, List<NodeSettings.Template> templates, Instant now) {
         try {
             if (isPurging(templates)) {
@@ -90,7 +90,7 @@ final class LeaseKeeper {
 
     private Made step(PassPlan plan, PortProofs.Known ways, List<NodeSettings.Template> templates, Instant now) {
         long mark = loaded;
-        // Without a directory there is no file, and so no router to wait for.
+        // Without a directory for Traefik there is no router file, and so no router to wait for.
         long counted =
                 HopRouters.canBeWritten(templates) ? mark : stored.leases().retired();
         PassedFile.Content next = new PassedFile.Content(stored.leases().next(plan.input(counted), now), ways.proven());

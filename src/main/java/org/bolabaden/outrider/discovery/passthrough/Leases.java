@@ -15,20 +15,21 @@ import org.bolabaden.outrider.registry.NodeName;
 /**
  * The leases of one node, which keep passed connections out of loops. Immutable and pure.
  *
- * <p>A passed connection has no header that could count its hops, and its source is the visitor's. So the nodes never write routers that
- * could form a loop, whatever they have heard of each other:
+ * <p>A passed connection has no header that could count its hops, and its source is the visitor's. So the nodes never
+ * write routers that could form a loop, whatever they have heard of each other:
  *
  * <ol>
  *   <li>A node has a router to an owner only while it asks that owner for a lease, and the owner has granted it.
  *   <li>A node stops asking only after its Traefik has dropped that router.
- *   <li>A node grants a name only while it asks for no lease of that name. So along a chain of routers each lease was asked for later
- *       than the one before, and no chain returns to its start.
- *   <li>A node keeps a grant until the asking node says that it has stopped asking. Its <i>depth</i> for a name is the longest chain that
- *       its grants allow to end in it. At depth 2 it asks for no lease, so no chain has more than three nodes.
+ *   <li>A node grants a name only while it asks for no lease of that name. So along a chain of routers each lease was
+ *       asked for later than the one before, and no chain returns to its start.
+ *   <li>A node keeps a grant until the asking node says that it has stopped asking. Its <i>depth</i> for a name is the
+ *       longest chain that its grants allow to end in it. At depth 2 it asks for no lease, so no chain has more than
+ *       three nodes.
  * </ol>
  *
- * <p>Nothing here expires, and a report that is late or repeated does no harm. Each state is on the disk before it is told or used. A
- * node that loses its state directory still closes no loop, but it may lengthen a chain.
+ * <p>Nothing here expires, and a report that is late or repeated does no harm. Each state is on the disk before it is
+ * reported or used. A node that loses its state directory still closes no loop, but it may lengthen a chain.
  *
  * @param serial grows with each change; it starts from the clock, so that no id returns after the state is lost
  * @param asked the leases that this node wants
@@ -46,11 +47,11 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
     }
 
     /**
-     * What a step depends on.
+     * The inputs of one step of the leases.
      *
      * @param wanted the owners to which this node would pass each name
      * @param claimed the names that this node serves for the others
-     * @param heard what the other nodes said, however long ago; a node that is missing has left the fleet
+     * @param heard the leases that the other nodes last reported, however long ago; a missing node has left the fleet
      * @param loaded {@link #retired} of the router file that Traefik was last seen with
      */
     record Input(
@@ -60,7 +61,7 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
             Map<NodeName, Leases> heard,
             long loaded) {}
 
-    /** The next state; this one if nothing changes. */
+    /** Returns the next state of the leases, or this one if nothing changes. */
     Leases next(Input input, Instant now) {
         long step = Math.max(serial + 1, now.toEpochMilli());
         List<Lease> held = held(input);
@@ -104,7 +105,7 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
                 .toList();
     }
 
-    /** What the other nodes ask of this one, as grants. */
+    /** Returns the leases that other nodes ask of this one, in the form of grants. */
     private static Map<Lease.Key, Lease> requests(Input input) {
         Map<Lease.Key, Lease> requests = new LinkedHashMap<>();
         input.heard()
@@ -156,7 +157,7 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
                 .collect(Collectors.groupingBy(Lease::name, Collectors.mapping(Lease::node, Collectors.toSet())));
     }
 
-    /** The nodes whose grants keep this one from asking for that name. */
+    /** Returns the nodes whose leases on that name make the chain so long that this node must not ask for one. */
     List<NodeName> blocking(SniName name) {
         return granted.stream()
                 .filter(grant -> grant.name().equals(name) && grant.depth() + 1 >= DEEPEST)

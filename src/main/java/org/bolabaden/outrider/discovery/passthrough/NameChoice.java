@@ -7,14 +7,17 @@ import java.util.stream.Stream;
 /**
  * Decides what this node does with the connections for one name. Pure.
  *
- * <p>A node that has the name serves it. Any other node sends all connections to one owner, and to the next one when that fails. They are
- * never spread, since twins behind a TCP router are often databases.
+ * <p>A node that has the name serves it. Any other node sends all connections to one owner, and to the next one when
+ * that fails. They are never spread, since twins behind a TCP router are often databases.
  *
- * @param others the other nodes that claim the name, the first choice first
+ * @param others the other nodes that claim the name, in the order of preference
  */
 record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, OwnNames local, PassFleet fleet) {
 
-    /** A TCP router yields to a twin while its container is down, or services.yaml names other nodes. An HTTP router cannot. */
+    /**
+     * Returns true if this node serves the name itself. A TCP router yields to a twin while its container is down, or
+     * if services.yaml names other nodes. An HTTP router cannot yield.
+     */
     boolean isServedHere() {
         return own.filter(claim -> !(claim.standing() == NameClaim.Standing.DOWN || fleet.isRefused(fleet.self(), name))
                         || claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE
@@ -56,7 +59,7 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
                 .map(router -> router + " takes the same name for HTTPS, and gets its connections");
     }
 
-    /** The owners that this node asks for a lease, the first choice first. */
+    /** Returns the owners that this node asks for a lease, in the order of preference. */
     List<Claimant> wanted() {
         if (isServedHere() || whyNotPassed().isPresent()) {
             return List.of();

@@ -5,9 +5,9 @@ import java.time.Instant;
 /**
  * A node's statement that its Traefik has routers for a server name.
  *
- * @param router the highest of them
- * @param condition what their rules ask besides the name, such as {@code ALPN(`h2`)}; empty: nothing
- * @param entryPoint what the node calls the entry point
+ * @param router the name of the highest of these routers
+ * @param condition what their rules ask besides the name, such as {@code ALPN(`h2`)}; empty if they ask nothing else
+ * @param entryPoint the node's name for the entry point
  * @param internal whether that entry point is bound to a private address, and is not the one for visitors
  */
 public record NameClaim(
@@ -21,22 +21,22 @@ public record NameClaim(
         boolean internal,
         Instant since) {
 
-    /** Of two kinds for one name Traefik takes the first. */
+    /** The kinds of router that can have a server name. If a name has both, Traefik takes the first kind. */
     public enum Kind {
-        /** HTTP routers whose TLS options no other node can stand in for. */
+        /** HTTP routers whose TLS options no other node can apply in the owner's place. */
         CLIENT_CERTIFICATE,
         TCP
     }
 
     /** What the other nodes do with the name. */
     public enum Standing {
-        /** They pass it through. */
+        /** The other nodes pass the name's connections through to this node. */
         SERVING,
-        /** Its container does not answer, so they prefer a twin. */
+        /** The name's container does not answer, so the other nodes prefer a twin. */
         DOWN,
-        /** It stays at home, and they close its connections. */
+        /** The name is not shared, and the other nodes close its connections. */
         KEPT,
-        /** It is each node's own, and they ignore it. */
+        /** Each node keeps the name to itself, so the other nodes ignore the claim. */
         OWN
     }
 

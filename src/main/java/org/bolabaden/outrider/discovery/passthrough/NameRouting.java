@@ -9,7 +9,7 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.traefik.PassedRouters;
 
 /**
- * The routers for one name, by what is proven and granted. Pure.
+ * Makes the pass-through routers for one name, from the proven ways and the granted leases. Pure.
  *
  * @param granted the owners whose lease this node has
  */
@@ -38,8 +38,9 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
     }
 
     /**
-     * A name that is not passed on is closed, so that no other container gets its connections. The owner has such a router too, below its
-     * own: when its container stops, a passed connection must not reach its HTTP routers, which may be for this node alone.
+     * Returns the TCP router for the name. If the name is not passed on, the router closes its connections, so that no
+     * other container gets them. The owner has such a router too, below its own: when its container stops, a passed
+     * connection must not reach its HTTP routers, which may be for this node alone.
      */
     Optional<PassedRouters.Tcp> router() {
         String host = choice.name().host();
@@ -68,7 +69,10 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
                 : claim.priority();
     }
 
-    /** A browser may ask for the host over its connection to another host with the same certificate. */
+    /**
+     * Returns the router that answers 421 for the host, since a browser may ask for it over a connection to another
+     * host with the same certificate.
+     */
     Optional<PassedRouters.Misdirected> misdirected() {
         String host = choice.name().host();
         return foreign()
@@ -78,7 +82,10 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
                         new PassedRouters.Misdirected(choice.name().toString(), host, at.aboveHttps(host), at.name()));
     }
 
-    /** A wildcard router keeps a host from being passed through, and must not serve it without the certificate. */
+    /**
+     * Returns the entry point at which a host with a client certificate needs the 421 router. A wildcard router keeps
+     * such a host from being passed through, and must not serve it without the certificate.
+     */
     private Optional<PassEntryPoint> forCertificate() {
         return choice.local()
                 .entryPoint(choice.name().port())

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.Rule;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
-/** Sorts this node's TCP routers, and its hosts with client certificates, into claims and what stays at home. Pure. */
+/** Sorts this node's TCP routers, and its hosts with client certificates, into claims and unshared routers. Pure. */
 public final class OwnNames {
     private final Map<Integer, PassEntryPoint> entryPoints;
     private final SharingPolicy policy;
@@ -34,7 +34,7 @@ public final class OwnNames {
     private final Set<String> judgedHttp = new HashSet<>();
 
     /**
-     * Judges a configuration. The claims have no age yet.
+     * Judges a configuration of this node's Traefik. The claims have no age yet.
      *
      * @param visitors the entry point for HTTPS visitors
      */
@@ -48,7 +48,8 @@ public final class OwnNames {
                 .routers()
                 .values()
                 .forEach(router -> faults.unclaimed(router).forEach(why -> kept.add(KeptRouter.of(router, why))));
-        // The entry point for visitors comes first: what it passes through needs no line for the other ones.
+        // The entry point for visitors is judged first, so that a name which it passes through is not reported for the
+        // other entry points.
         entryPoints.values().stream()
                 .sorted(Comparator.comparing(at -> at.port() != SniName.VISITORS))
                 .forEach(this::judge);
@@ -155,7 +156,7 @@ public final class OwnNames {
         return List.copyOf(kept);
     }
 
-    /** Whether {@link #kept} has all that there is to say of that HTTP router. */
+    /** Returns true if that HTTP router is passed through, or else is listed in {@link #kept} with the reason. */
     boolean hasJudged(String httpRouter) {
         return judgedHttp.contains(httpRouter);
     }

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.registry.Endpoint;
 final class PassChecks {
     private static final Duration PACE = Duration.ofSeconds(1);
     private static final Duration IDLE = Duration.ofMinutes(1);
-    // Each way and each container may take seconds.
+    // A turn may be long, because each way and each container may take seconds.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
 
     private final PortProofs proofs;

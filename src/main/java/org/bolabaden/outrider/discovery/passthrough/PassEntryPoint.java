@@ -23,7 +23,7 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  */
 record PassEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Router> https) {
 
-    /** All of them by port. */
+    /** Returns this node's entry points that can pass connections through, by port. */
     static Map<Integer, PassEntryPoint> all(TraefikConfig config, Optional<String> visitors) {
         Map<Integer, PassEntryPoint> all = new TreeMap<>();
         config.entryPoints().values().stream()
@@ -39,7 +39,7 @@ record PassEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Rout
         return all;
     }
 
-    /** Why no entry point of another node corresponds to that one; empty: the one at the same port does. */
+    /** Returns why no entry point of another node corresponds to that one; empty if the one at the same port does. */
     static Optional<String> whyUnpaired(EntryPoint one, TraefikConfig config, Optional<String> visitors) {
         if (visitors.equals(Optional.of(one.name()))) {
             return Optional.empty();
@@ -74,8 +74,8 @@ record PassEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Rout
     }
 
     /**
-     * Whether a router with TLS would do harm here. Traefik waits for the client's first bytes once an entry point has one, so the clients
-     * of SSH, SMTP or MySQL would wait for ever.
+     * Returns true if this entry point has only TCP routers without TLS. A router with TLS would make Traefik wait for
+     * the client's first bytes, so the clients of SSH, SMTP or MySQL would wait for ever.
      */
     boolean speaksFirst() {
         return https.isEmpty()

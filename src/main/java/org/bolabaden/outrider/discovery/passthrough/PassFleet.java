@@ -10,12 +10,13 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What this node knows of the others, as far as passing through goes.
+ * This node's knowledge of the other nodes, as far as passing connections through needs it.
  *
  * @param members all other nodes of the fleet, heard or not
- * @param peers those that were heard
- * @param refused the hosts that each node claims, this one too, and that services.yaml or a node's name gives to others
- * @param addresses of all nodes
+ * @param peers the nodes that were heard
+ * @param refused for each node, including this one, the hosts that it claims but that services.yaml or a node's name
+ *     gives to others
+ * @param addresses the addresses of all nodes
  */
 public record PassFleet(
         NodeName self,
@@ -25,11 +26,11 @@ public record PassFleet(
         List<String> addresses) {
 
     /**
-     * Another node.
+     * Another node and its passed names.
      *
      * @param edge the IP address and port of its entry point for visitors; empty while its name is not resolved
      * @param httpsHosts the claimed hosts for which it offers an HTTPS route
-     * @param settings of its entry points for visitors, in any form
+     * @param settings a text that changes with the settings of its entry points for visitors
      * @param quiet whether its Traefik logs nothing for a proof
      */
     public record Peer(

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.traefik.PassedRouters;
 
-/** The choices for all names, and the routers that follow from them. Pure. */
+/** The choices for all passed names, and the routers that follow from them. Pure. */
 final class PassPlan {
     private final OwnNames local;
     private final PassFleet fleet;
@@ -53,7 +53,10 @@ final class PassPlan {
                 .filter(choice -> choice.own().filter(NameClaim::isShared).isPresent());
     }
 
-    /** The ways to prove. Those to a twin of this node's container are among them, so that they are ready when it stops. */
+    /**
+     * Returns the ways to prove. They include the ways to twins of this node's containers, so that these are ready when
+     * a container stops.
+     */
     Map<PortProofs.Way, PortProofs.Question> questions() {
         Map<PortProofs.Way, PortProofs.Question> questions = new HashMap<>();
         choices.stream()
@@ -99,7 +102,10 @@ final class PassPlan {
                 names);
     }
 
-    /** Another node may still pass that name here. Its connections must not fall to this node's HTTP routers. */
+    /**
+     * Returns a router that closes the connections for a name that another node may still pass here. They must not fall
+     * to this node's HTTP routers.
+     */
     private Optional<PassedRouters.Tcp> closing(SniName name) {
         return local.entryPoint(name.port())
                 .filter(at -> !at.speaksFirst())

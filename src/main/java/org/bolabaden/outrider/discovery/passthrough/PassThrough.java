@@ -27,17 +27,17 @@ public final class PassThrough implements AutoCloseable {
     private volatile List<KeptRouter> udp = List.of();
     private volatile List<PassedName> names = List.of();
 
-    // Of the poller's thread.
+    // Only the poller's thread uses this field.
     private boolean udpDue;
-    // Of the thread that follows the fleet.
+    // Only the thread that calls follow uses this field.
     private Optional<Planned> last = Optional.empty();
 
     private record Planned(OwnNames local, List<NameClaim> claims, PassFleet fleet, PassPlan plan) {}
 
     /**
-     * Knows what an earlier process knew, and changes nothing until Traefik has been read.
+     * Starts with the state of an earlier process, and changes nothing until Traefik has been read.
      *
-     * @param known what that process told the others
+     * @param known the last offers of that process
      * @param changed is run when {@link #follow} has something to do
      */
     public PassThrough(
@@ -60,7 +60,10 @@ public final class PassThrough implements AutoCloseable {
         }
     }
 
-    /** Asks Traefik what its usual lists do not say, if that is needed. On the poller's thread. */
+    /**
+     * Asks Traefik for the mark of its router file and for its UDP routers, when these are needed. Runs on the poller's
+     * thread.
+     */
     public void ask(TraefikApi api) {
         try {
             if (keeper.awaitsTraefik()) {
@@ -85,7 +88,7 @@ public final class PassThrough implements AutoCloseable {
                 .toList();
     }
 
-    /** What this node tells the others. */
+    /** Returns this node's claims and leases, for the other nodes. */
     public PassedOffers offers() {
         return new PassedOffers(checkedClaims(), keeper.stored().leases());
     }
@@ -119,16 +122,19 @@ public final class PassThrough implements AutoCloseable {
         });
     }
 
-    /** Takes the routers away, as when discovery is switched off. For the thread that follows the fleet. */
+    /**
+     * Removes the pass-through routers, as when discovery is switched off. Only the thread that calls {@link #follow}
+     * may call this.
+     */
     public void withdraw(List<NodeSettings.Template> templates) {
         try {
             PassedRouters.keep(templates, Optional.empty());
         } catch (IOException stays) {
-            // The next turn brings another try.
+            // The next turn tries again to remove the file.
         }
     }
 
-    /** What becomes of each name at this node. */
+    /** Returns what happens to the connections for each passed name at this node. */
     public List<PassedName> names() {
         return names;
     }
@@ -144,7 +150,7 @@ public final class PassThrough implements AutoCloseable {
         return local.filter(own -> own.hasJudged(httpRouter)).isPresent();
     }
 
-    /** Why the router file cannot be written. */
+    /** Returns why the file with the pass-through routers cannot be written. */
     public Optional<String> fault() {
         return keeper.fault();
     }

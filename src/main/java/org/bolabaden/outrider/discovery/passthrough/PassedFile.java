@@ -17,7 +17,6 @@ import org.bolabaden.outrider.registry.Endpoint;
 record PassedFile(Path path) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** What the file holds. */
     record Content(Leases leases, Set<PortProofs.Way> proven) {
         static final Content NOTHING = new Content(Leases.NONE, Set.of());
     }
@@ -26,7 +25,7 @@ record PassedFile(Path path) {
         return new PassedFile(stateDirectory.resolve("passed.json"));
     }
 
-    /** Reads it. One that is missing or damaged has nothing, and the leases are asked for anew. */
+    /** Reads the file. If it is missing or damaged, the content is empty and the leases are asked for anew. */
     Content read() {
         try {
             JsonNode root = JsonFile.read(path);
@@ -44,7 +43,7 @@ record PassedFile(Path path) {
                 from.path("entry_port").asInt());
     }
 
-    /** Writes it, whole and on the disk when it returns. */
+    /** Writes the file atomically. It is on the disk when this method returns. */
     void write(Content content) throws IOException {
         ObjectNode root = JSON.createObjectNode();
         PassedJson.write(content.leases(), root);

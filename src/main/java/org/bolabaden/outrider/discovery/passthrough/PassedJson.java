@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** {@link PassedOffers} as JSON. An entry that cannot be is left out, and a claim that is not understood counts as kept at home. */
+/**
+ * Writes and reads {@link PassedOffers} as JSON. An invalid entry is left out, and a claim that is not understood
+ * counts as not shared.
+ */
 public final class PassedJson {
     private static final int MOST = 50_000;
     private static final int HIGHEST_PORT = 65_535;

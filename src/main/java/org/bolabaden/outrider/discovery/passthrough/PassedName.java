@@ -5,12 +5,12 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What becomes of the connections for one name at this node.
+ * What happens to the connections for one passed name at this node.
  *
- * @param rule which connections these are
- * @param nodes that have the name, the first choice first
- * @param servedBy the node that gets them; empty: none does
- * @param reason why none does, with the remedy; else empty
+ * @param rule the rule of these connections
+ * @param nodes the nodes that have the name, in the order of preference
+ * @param servedBy the node that gets the connections; empty if none does
+ * @param reason why no node gets them, with the remedy; otherwise empty
  */
 public record PassedName(
         SniName name,

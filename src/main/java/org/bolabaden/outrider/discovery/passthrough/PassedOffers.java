@@ -3,9 +3,9 @@ package org.bolabaden.outrider.discovery.passthrough;
 import java.util.List;
 import java.util.Objects;
 
-/** What a node tells the others of the names that are passed through. Immutable. */
+/** The claims and leases of passed names that a node sends to its peers. Immutable. */
 public final class PassedOffers {
-    /** Of a node without such names, and of a release that passes nothing through. */
+    /** The offers of a node without passed names, or of a release that passes nothing through. */
     public static final PassedOffers NONE = new PassedOffers(List.of(), Leases.NONE);
 
     private final List<NameClaim> claims;

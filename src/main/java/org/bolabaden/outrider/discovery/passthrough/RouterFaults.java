@@ -38,7 +38,7 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
                         .flatMap(one -> PassEntryPoint.whyUnpaired(one, config, visitors).stream()));
     }
 
-    /** Why the other nodes must close the connections for its names. */
+    /** Returns why the router is not shared, so that the other nodes must close the connections for its names. */
     Optional<String> kept(Router router) {
         if (router.protocol() == Protocol.HTTP) {
             return Optional.of(router.shortName() + " leads to Traefik's own service " + router.service())
@@ -56,7 +56,7 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
                         + String.join(", ", element.unknownKeys()) + ")");
     }
 
-    /** Whether Traefik has no server for the router, or holds all of them for down. */
+    /** Returns true if Traefik has no server for the router, or considers all of them down. */
     boolean isDown(Router router) {
         List<TraefikService> balancers = services(router)
                 .filter(service -> service.type().equals("loadbalancer"))

@@ -6,13 +6,13 @@ import org.bolabaden.outrider.traefik.model.Router;
 
 /** The decisions that passed names have in common with all other routes. */
 public interface SharingPolicy {
-    /** Why the host is each node's own; empty: it is not. */
+    /** Returns why each node keeps the host to itself; empty if the host is shared. */
     Optional<String> whyOwn(String host);
 
-    /** Whether no other node can stand in for the TLS of that HTTP router. */
+    /** Returns true if no other node can terminate the TLS of that HTTP router in the owner's place. */
     boolean needsOwnersTls(Router router);
 
-    /** Why an entry point does not take the PROXY protocol from all other nodes, with the remedy; empty: it does. */
+    /** Why an entry point does not take the PROXY protocol from all other nodes, with the remedy; empty if it does. */
     Optional<String> whyUntrusted(EntryPoint entryPoint);
 
     /** Whether Outrider writes files into this node's Traefik. */

@@ -9,14 +9,20 @@ import org.bolabaden.outrider.traefik.model.Protocol;
 import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.Rule;
 
-/** What TCP rules ask of a connection besides its server name. These texts go into every node's Traefik. Pure. */
+/**
+ * Extracts and validates the conditions that TCP rules have besides the server name. These texts go into every node's
+ * Traefik. Pure.
+ */
 final class SniConditions {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9`()&|! ./:_-]{1,10000}");
     private static final Set<String> MATCHERS = Set.of("clientip", "alpn");
 
     private SniConditions() {}
 
-    /** What makes one of these routers take a connection for that host; empty text: the name is enough. */
+    /**
+     * Returns the condition under which one of these routers takes a connection for that host; empty text if the name
+     * is enough.
+     */
     static String of(List<Router> routers, String host) {
         List<String> each = routers.stream()
                 .flatMap(router -> router.rule().stream())

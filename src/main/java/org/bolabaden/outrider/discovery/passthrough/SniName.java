@@ -1,10 +1,11 @@
 package org.bolabaden.outrider.discovery.passthrough;
 
 /**
- * A server name of TLS at one entry point.
+ * A TLS server name at one entry point.
  *
  * @param host in lower case
- * @param port the entry point's; {@link #VISITORS} for the one for HTTPS visitors, whichever port that has on each node
+ * @param port the entry point's port; {@link #VISITORS} for the entry point of HTTPS visitors, whichever port that has
+ *     on each node
  */
 public record SniName(String host, int port) implements Comparable<SniName> {
     public static final int VISITORS = 443;

@@ -12,12 +12,15 @@ import org.bolabaden.outrider.registry.Endpoint;
  */
 public record HopProof(Endpoint address, boolean door, boolean asNode, boolean carries) {
 
-    /** Of a node that cannot be asked, because it runs an earlier release: the hop by headers is used as that release does. */
+    /**
+     * Returns the proof that is assumed for a node of an earlier release, which cannot be asked. The hop by headers is
+     * then used as that release does.
+     */
     static HopProof assumed(Endpoint address) {
         return new HopProof(address, true, true, false);
     }
 
-    /** Whether it lacks something that the other one has. */
+    /** Returns true if this proof lacks a property that the other one has, for the same address. */
     boolean isWorseThan(HopProof other) {
         return address.equals(other.address)
                 && ((other.door && !door) || (other.asNode && !asNode) || (other.carries && !carries));

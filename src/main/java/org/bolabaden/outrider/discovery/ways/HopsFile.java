@@ -28,7 +28,7 @@ public record HopsFile(Path path) {
         return new HopsFile(stateDirectory.resolve("hops.json"));
     }
 
-    /** Reads it. One that is missing or damaged has nothing, and the ways are proven anew. */
+    /** Reads the file. If it is missing or damaged, nothing is known and the ways are proven anew. */
     public KnownHops read() {
         try {
             return of(JsonFile.read(path));
@@ -71,7 +71,7 @@ public record HopsFile(Path path) {
                 : KnownHops.NOTHING;
     }
 
-    /** Writes it whole, for its owner alone. */
+    /** Writes the file atomically, readable only by its owner. */
     public void write(KnownHops known) throws IOException {
         ObjectNode root = JSON.createObjectNode().put("key", known.key()).put("listener", known.listener());
         ObjectNode resolved = root.putObject("resolved");

@@ -15,7 +15,10 @@ import org.bolabaden.outrider.registry.HopNames;
 import org.bolabaden.outrider.registry.Hops;
 import org.bolabaden.outrider.traefik.HopRouters;
 
-/** One question to a proxy, on a connection of its own, of which only the first bytes of the answer count. Blocks for 4 s at most. */
+/**
+ * Sends one probe to a proxy on a connection of its own, and judges only the first bytes of the answer. Blocks for 4 s
+ * at most.
+ */
 public final class Knock {
     private static final int CONNECT_MILLIS = 1_000;
     private static final int ANSWER_MILLIS = 3_000;
@@ -24,13 +27,13 @@ public final class Knock {
     private static final int TLS_ALERT = 21;
     private static final int TLS_HANDSHAKE = 22;
 
-    /** How a greeting of TLS was answered. */
+    /** The way in which a proxy answered a TLS ClientHello. */
     enum Reply {
-        /** By TLS: no router of ours took the connection. */
+        /** The answer was TLS, so none of Outrider's routers took the connection. */
         TLS,
-        /** By HTTP: the greeting went to HAProxy, or the PROXY header before it was not understood. */
+        /** The answer was HTTP: the ClientHello went to HAProxy, or the PROXY header before it was not understood. */
         HTTP,
-        /** The connection was closed without a word. */
+        /** The connection was closed without an answer. */
         CLOSED,
         /** There was no connection, or no answer in time. */
         NONE
@@ -38,16 +41,17 @@ public final class Knock {
 
     private Knock() {}
 
-    /** Greets by TLS with that server name. */
+    /** Sends a TLS ClientHello with that server name. */
     static Reply greet(Endpoint address, String serverName) {
         return reply(exchange(address, hello(serverName)));
     }
 
-    /** The same behind a PROXY header with that source, an IPv4 address. */
+    /** Sends a TLS ClientHello after a PROXY header with that source, an IPv4 address. */
     static Reply greetAs(String source, Endpoint address, String serverName) {
         byte[] from = InetAddress.ofLiteral(source).getAddress();
         byte[] hello = hello(serverName);
-        // Version 2: the signature, "PROXY", "TCP over IPv4", the length of the addresses and ports.
+        // A PROXY header of version 2 begins with the signature, "PROXY", "TCP over IPv4", and the length of the
+        // addresses and ports.
         byte[] header = HexFormat.of().parseHex("0d0a0d0a000d0a515549540a" + "21" + "11" + "000c");
         ByteBuffer all = ByteBuffer.allocate(header.length + 2 * (from.length + Short.BYTES) + hello.length);
         all.put(header)
@@ -59,7 +63,10 @@ public final class Knock {
         return reply(exchange(address, all.array()));
     }
 
-    /** The status with which HAProxy's listener answers a request with that {@link HopNames#HEADER}; 0: there is no answer. */
+    /**
+     * The status with which HAProxy's listener answers a request with that {@link HopNames#HEADER}; 0 if it does not
+     * answer.
+     */
     static int status(Endpoint listener, String to) {
         String request = "GET / HTTP/1.1\r\nHost: " + HopRouters.DOOR + "\r\n" + HopNames.HEADER + ": " + to
                 + "\r\nX-Forwarded-For: " + HopRouters.MADE_UP + "\r\n" + Hops.HEADER + ": " + Hops.LAST
@@ -80,7 +87,10 @@ public final class Knock {
         return first == TLS_ALERT || first == TLS_HANDSHAKE;
     }
 
-    /** The beginning of the answer, with no bytes where the connection was closed; empty: there was none. */
+    /**
+     * Sends the bytes and returns the beginning of the answer. That has no bytes if the connection was closed, and is
+     * empty if there was no connection or no answer.
+     */
     private static Optional<byte[]> exchange(Endpoint address, byte[] question) {
         try (Socket socket = new Socket(java.net.Proxy.NO_PROXY)) {
             socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
@@ -95,13 +105,13 @@ public final class Knock {
         byte[] beginning = {};
         try {
             socket.getOutputStream().write(question);
-            // Every answer of TLS ends the handshake, so the stream ends too.
+            // Every TLS answer ends the handshake, so this read ends even if the answer is short.
             beginning = socket.getInputStream().readNBytes(STATUS_LINE);
             // Unread bytes would reset the connection, and Traefik logs that.
             socket.shutdownOutput();
             var _ = socket.getInputStream().readNBytes(1 << 16);
         } catch (SocketException reset) {
-            // What was read until then is the answer.
+            // After a reset, the bytes that were read until then are the answer.
         }
         return beginning;
     }
@@ -118,7 +128,7 @@ public final class Knock {
         return hex.parseHex("160301" + sized("0100" + sized(body)));
     }
 
-    /** Hexadecimal bytes behind their number in two bytes. */
+    /** Prefixes bytes in hexadecimal with their count, which takes two bytes. */
     private static String sized(String bytes) {
         return HexFormat.of().toHexDigits((short) (bytes.length() / 2)) + bytes;
     }

@@ -10,12 +10,12 @@ import java.util.TreeMap;
 /**
  * What this node knows of its ways to the other nodes. Immutable.
  *
- * @param key what this node's Traefik has to send to its HAProxy; empty: there is none yet
+ * @param key the secret that this node's Traefik must send to its HAProxy; empty if there is none yet
  * @param resolved the addresses of the nodes that are given by name
- * @param proofs for each entry point that has answered
+ * @param proofs the proof for each entry point that has answered
  * @param listener where HAProxy listened when {@code through} was found
  * @param through the entry points that this node's Traefik reaches through its HAProxy
- * @param faults why it does not reach others that take the PROXY protocol; not kept on disk
+ * @param faults why it does not reach other entry points that take the PROXY protocol; not kept on disk
  */
 public record KnownHops(
         String key,
@@ -34,12 +34,12 @@ public record KnownHops(
         faults = Map.copyOf(faults);
     }
 
-    /** The same for a node that cannot have the PROXY hop. */
+    /** Returns a copy without the key, for a node that cannot use the PROXY hop. */
     public KnownHops withoutKey() {
         return new KnownHops("", resolved, proofs, listener, through, faults);
     }
 
-    /** Leaves out the key. */
+    /** Leaves out the key, which is a secret. */
     @Override
     public String toString() {
         return proofs + " through " + through;

@@ -8,16 +8,18 @@ import java.time.Duration;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.Endpoint;
 
-/** One connection to another node's edge, on which nothing is sent. It never blocks: its owner looks at it again later. */
+/**
+ * One connection to another node's edge, on which nothing is sent. It never blocks: the caller polls its outcome later.
+ */
 final class LinkKnock implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofMillis(950);
+    private static final Duration TIMEOUT = Duration.ofMillis(950);
 
     private final long begun = System.nanoTime();
     private final SocketChannel channel;
     private boolean refused;
 
     /**
-     * Begins to connect.
+     * Begins to connect to the edge.
      *
      * @param edge an IP address and a port
      * @throws IOException if this process gets no socket, which says nothing of the link
@@ -38,7 +40,7 @@ final class LinkKnock implements AutoCloseable {
             if (refused || channel.finishConnect()) {
                 return Optional.of(!refused);
             }
-            return System.nanoTime() - begun < PATIENCE.toNanos() ? Optional.empty() : Optional.of(false);
+            return System.nanoTime() - begun < TIMEOUT.toNanos() ? Optional.empty() : Optional.of(false);
         } catch (IOException failed) {
             return Optional.of(false);
         }
@@ -49,7 +51,7 @@ final class LinkKnock implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException ignored) {
-            // Nothing was sent, so nothing is lost.
+            // Nothing was sent on the connection, so a failure to close it loses nothing.
         }
     }
 }

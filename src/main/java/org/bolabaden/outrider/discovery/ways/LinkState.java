@@ -18,10 +18,11 @@ import org.bolabaden.outrider.registry.NodeName;
 record LinkState(int misses, int contradicted, int passes, Optional<NodeName> detour) {
     static final int MISSES_UNTIL_UNREACHED = 2;
     static final int MISSES_UNTIL_DETOUR = 6;
-    // The direct way is proven meanwhile, so that no guarded route is refused when the detour ends.
+    // A detour lasts for this many good connections. The direct way is proven meanwhile, so that no guarded route is
+    // refused when the detour ends.
     static final int PASSES_UNTIL_DIRECT = 10;
 
-    /** As an earlier process left it. */
+    /** Restores the state of a link from the links that an earlier process saved. */
     static LinkState of(NodeName node, Links known) {
         return new LinkState(
                 known.unreached().contains(node) ? MISSES_UNTIL_DETOUR : 0,
@@ -31,7 +32,7 @@ record LinkState(int misses, int contradicted, int passes, Optional<NodeName> de
     }
 
     /**
-     * The state after one more connection.
+     * Returns the link's state after one more connection attempt.
      *
      * @param ways the nodes that this node reaches and that reach the edge, the best first
      */

@@ -28,11 +28,12 @@ public final class LinkWatch implements AutoCloseable {
     private Links links;
 
     /**
-     * Another node.
+     * Another node whose link is watched.
      *
      * @param edge the IP address and port of its edge
-     * @param links what it says of its own links; empty: it runs a release that does not say, and is no way to others
-     * @param carries whether it takes the PROXY hop from this node, which makes it the better way
+     * @param links its report of its own links; empty if its release reports none, and then it is no detour to other
+     *     nodes
+     * @param carries whether it takes the PROXY hop from this node, which makes it the better detour
      */
     public record Other(Endpoint edge, Optional<Links> links, boolean carries) {}
 
@@ -46,14 +47,14 @@ public final class LinkWatch implements AutoCloseable {
         }
     }
 
-    /** Begins with what an earlier process knew. */
+    /** Starts with the links that an earlier process knew. */
     public LinkWatch(Links known) {
         this.links = known;
     }
 
     /** Takes the outcome of earlier connections, begins those that are due, and returns what is known now. */
     public synchronized Links look(Map<NodeName, Other> others) {
-        // With one other node there is no third to go by.
+        // With only one other node there is no third one for a detour, so no link is watched.
         Map<NodeName, Other> wanted = others.size() > 1 ? others : Map.of();
         Set.copyOf(watched.keySet()).stream()
                 .filter(node -> !wanted.containsKey(node))
@@ -67,7 +68,7 @@ public final class LinkWatch implements AutoCloseable {
         return links;
     }
 
-    /** The time until the next look. */
+    /** Returns the time until the next call of {@link #look} is due. */
     public synchronized Duration pause() {
         return watched.values().stream().anyMatch(one -> one.state.isUnsettled()) ? QUICKLY : USUALLY;
     }
@@ -105,7 +106,8 @@ public final class LinkWatch implements AutoCloseable {
             try {
                 one.open.add(new LinkKnock(edge));
             } catch (IOException noSocket) {
-                // The link stays as it is known. The checks report the lack of descriptors.
+                // Without a socket the link keeps its last state. The health checks report the lack of file
+                // descriptors.
             }
         }
     }

@@ -8,14 +8,14 @@ import java.util.TreeSet;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What a node tells its peers of its links to the other nodes' edges. Immutable.
+ * A node's report of its links to the other nodes' edges. Immutable.
  *
  * @param unreached the nodes whose edge takes no connection from it
  * @param detours the nodes that it reaches by way of a third one, each with that third node
  */
 public record Links(Set<NodeName> unreached, Map<NodeName, NodeName> detours) {
 
-    /** Of a node that reaches all others. */
+    /** The links of a node that reaches all others directly. */
     public static final Links WHOLE = new Links(Set.of(), Map.of());
 
     public Links {

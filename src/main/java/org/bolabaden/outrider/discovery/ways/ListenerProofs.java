@@ -12,13 +12,14 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HopNames;
 
 /**
- * Finds out which entry points this node's Traefik really reaches through its HAProxy: HAProxy has the backend, Traefik reaches the
- * listener, and the owner answers a request that went that way. For one thread, which it blocks.
+ * Finds out which entry points this node's Traefik really reaches through its HAProxy: HAProxy has the backend, Traefik
+ * reaches the listener, and the owner answers a request that went that way. It blocks, and is not thread-safe.
  */
 public final class ListenerProofs {
-    private static final int WELL = 204;
+    private static final int NO_CONTENT = 204;
     private static final int NAMES_TRIED = 3;
-    // A restart of HAProxy takes less, and shall not change Traefik's file twice.
+    // HAProxy may be silent this long before its ways count as lost. A restart takes less, and should not change
+    // Traefik's file twice.
     private static final Duration SILENCE = Duration.ofSeconds(3);
     private static final Duration BETWEEN_PINGS = Duration.ofSeconds(1);
     private static final Duration BETWEEN_TRAEFIK_LOOKS = Duration.ofMinutes(5);
@@ -35,7 +36,7 @@ public final class ListenerProofs {
     private long traefikSeen = System.nanoTime() - BETWEEN_TRAEFIK_LOOKS.toNanos();
 
     /**
-     * What is to be proven.
+     * The ways through this node's HAProxy that have to be proven.
      *
      * @param ownEdges where this node's Traefik may be reached
      * @param hosts for each entry point that takes the PROXY protocol, the names that its node offers there
@@ -44,7 +45,7 @@ public final class ListenerProofs {
 
     private record Retry(long failingSince, long due) {}
 
-    /** Begins with what an earlier process has proven. */
+    /** Starts with the entry points that an earlier process has proven. */
     public ListenerProofs(Set<NodeDoor> known) {
         this.through = new TreeSet<>(known);
     }
@@ -57,7 +58,7 @@ public final class ListenerProofs {
         return Map.copyOf(faults);
     }
 
-    /** The time until the next try is due. */
+    /** Returns the time until the next proof is due. */
     public Duration pause() {
         return Duration.ofNanos(retries.values().stream()
                 .mapToLong(retry -> retry.due() - System.nanoTime())
@@ -65,7 +66,7 @@ public final class ListenerProofs {
                 .orElse(Long.MAX_VALUE));
     }
 
-    /** Makes the tries that are due. */
+    /** Runs the proofs that are due. */
     public void prove(Question question) {
         Stream.of(through, faults.keySet(), retries.keySet())
                 .forEach(doors -> doors.retainAll(question.hosts().keySet()));
@@ -99,7 +100,7 @@ public final class ListenerProofs {
                 .isEmpty();
     }
 
-    /** Tries again after a tenth of the time for which it has failed. */
+    /** Records a failed proof, and schedules the next try after a tenth of the time for which it has been failing. */
     private void failed(NodeDoor door, String why) {
         long now = System.nanoTime();
         long since =
@@ -123,7 +124,7 @@ public final class ListenerProofs {
 
     private static Optional<String> pingFault(Question question, NodeDoor door) {
         int status = Knock.status(question.listener(), request(question, door, "ping"));
-        if (status == WELL) {
+        if (status == NO_CONTENT) {
             return Optional.empty();
         }
         return Optional.of(
@@ -137,9 +138,9 @@ public final class ListenerProofs {
     }
 
     /**
-     * Has this node's Traefik hand a connection to HAProxy.
+     * Tests whether this node's Traefik hands a connection to HAProxy, and returns the fault if not.
      *
-     * @param strict whether a Traefik that does not answer, or lacks the router as yet, is a fault too
+     * @param strict true if a Traefik that does not answer is a fault too
      */
     private Optional<String> traefikFault(Question question, boolean strict) {
         traefikSeen = System.nanoTime();
@@ -156,14 +157,17 @@ public final class ListenerProofs {
                                 + " network, set discovery.hop_bind to an address of the host that its container reaches");
     }
 
-    /** HAProxy verifies the owner's certificate, so that takes the name of one of its routes. */
+    /**
+     * Tests whether the owner answers through HAProxy. HAProxy verifies the owner's certificate, so the test needs the
+     * name of one of its routes.
+     */
     private static Optional<String> ownerFault(Question question, NodeDoor door) {
         List<String> hosts = question.hosts().getOrDefault(door, List.of());
         boolean answers = hosts.isEmpty()
                 || hosts.stream()
                         .limit(NAMES_TRIED)
-                        .anyMatch(host ->
-                                Knock.status(question.listener(), request(question, door, "proof/" + host)) == WELL);
+                        .anyMatch(host -> Knock.status(question.listener(), request(question, door, "proof/" + host))
+                                == NO_CONTENT);
         return answers
                 ? Optional.empty()
                 : Optional.of(

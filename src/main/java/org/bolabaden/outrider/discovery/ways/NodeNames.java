@@ -13,7 +13,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.names.HostResolver;
 
-/** Resolves the names of nodes, each once a minute. A name that fails keeps its last addresses. For one thread, which it blocks. */
+/**
+ * Resolves the names of nodes, each once a minute. A name that fails keeps its last addresses. It blocks, and is not
+ * thread-safe.
+ */
 public final class NodeNames {
     private static final Duration KEPT = Duration.ofMinutes(1);
     private static final Duration WHILE_UNKNOWN = Duration.ofSeconds(5);
@@ -42,7 +45,7 @@ public final class NodeNames {
 
     private void ask(String name) {
         try {
-            // Sorted, so that a name server which rotates its answers changes nothing; IPv4 first.
+            // The addresses are sorted, IPv4 first, so that a name server which rotates its answers changes nothing.
             known.put(
                     name,
                     Stream.of(InetAddress.getAllByName(name))

@@ -8,8 +8,9 @@ import org.bolabaden.outrider.registry.MachineAddresses;
 import org.bolabaden.outrider.traefik.HopRouters;
 
 /**
- * Has this node's Traefik hand a connection to HAProxy. Only the entry points for visitors have the router for that. If the node's private
- * address leads to an internal entry point, they are at another address of this machine.
+ * Tests whether this node's Traefik hands a connection to HAProxy. Only the entry points for visitors have the router
+ * for that. If the node's private address leads to an internal entry point, they are at another address of this
+ * machine.
  */
 final class OwnTraefik {
     private OwnTraefik() {}

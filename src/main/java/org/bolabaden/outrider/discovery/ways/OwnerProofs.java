@@ -7,31 +7,35 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.traefik.HopRouters;
 
-/** Tries the ways to the other nodes' entry points, each when its {@link ProofSchedule} says so. For one thread, which it blocks. */
+/**
+ * Tries the ways to the other nodes' entry points, each when its {@link ProofSchedule} says so. It blocks, and is not
+ * thread-safe.
+ */
 public final class OwnerProofs {
     private static final String OTHER_SOURCE = "192.0.2.78";
 
     private final Map<NodeDoor, Watched> watched = new TreeMap<>();
 
     /**
-     * What a try depends on. When it changes, the way is tried at once.
+     * The inputs of a proof. When they change, the way is tried at once.
      *
      * @param address where the entry point is
-     * @param settings how its node says that it is set, in any form; empty: the node has no routers for proofs
+     * @param settings a text that changes with the entry point's reported settings; empty if the node has no routers
+     *     for proofs
      * @param wantsProxy whether both nodes are set up for the PROXY hop
-     * @param quiet whether its Traefik logs nothing for a try
+     * @param quiet whether the node's Traefik logs nothing for a try
      */
     public record Question(Endpoint address, Optional<String> settings, boolean wantsProxy, boolean quiet) {}
 
     private record Watched(Optional<Question> question, ProofSchedule schedule, long due) {}
 
-    /** Begins with what an earlier process has proven. */
+    /** Starts with the proofs of an earlier process. */
     public OwnerProofs(Map<NodeDoor, HopProof> known) {
         known.forEach((door, proof) ->
                 watched.put(door, new Watched(Optional.empty(), ProofSchedule.of(Optional.of(proof)), 0)));
     }
 
-    /** Makes the tries that are due, forgets all other ways, and returns the proofs that count. */
+    /** Runs the proofs that are due, forgets the ways that are not asked about, and returns the proofs that count. */
     public Map<NodeDoor, HopProof> prove(Map<NodeDoor, Question> questions) {
         watched.keySet().retainAll(questions.keySet());
         questions.forEach(
@@ -41,7 +45,7 @@ public final class OwnerProofs {
         return proofs;
     }
 
-    /** The time until the next try is due. */
+    /** Returns the time until the next proof is due. */
     public Duration pause() {
         return Duration.ofNanos(watched.values().stream()
                 .mapToLong(one -> one.due() - System.nanoTime())
@@ -68,8 +72,8 @@ public final class OwnerProofs {
     }
 
     /**
-     * Asks {@link HopRouters}. A closed connection says yes only between two that were answered, since a port that Docker publishes closes
-     * every connection while its container is away.
+     * Probes the {@link HopRouters} at that address. A closed connection counts as yes only between two answered ones,
+     * since a port that Docker publishes closes every connection while its container is away.
      */
     static Optional<HopProof> attempt(Endpoint address, boolean wantsProxy) {
         if (!answers(address)) {

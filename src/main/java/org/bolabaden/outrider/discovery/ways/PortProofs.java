@@ -12,8 +12,8 @@ import org.bolabaden.outrider.traefik.HopRouters;
 import org.bolabaden.outrider.traefik.PassedRouters;
 
 /**
- * Proves that the other nodes' entry points take the visitor's address with a passed connection, by {@link PassedRouters}. It also
- * watches the nodes that have a twin. For one thread, which it blocks.
+ * Proves that the other nodes' entry points take the visitor's address with a passed connection, by
+ * {@link PassedRouters}. It also watches the nodes that have a twin. It blocks, and is not thread-safe.
  */
 public final class PortProofs {
     private static final String OTHER_SOURCE = "192.0.2.78";
@@ -29,25 +29,26 @@ public final class PortProofs {
     public record Way(Endpoint address, int port) {}
 
     /**
-     * How a way is tried.
+     * The inputs of a way's proof.
      *
-     * @param settings how its node says that it is set, in any form; when they change, it is proven anew at once
-     * @param quiet whether its Traefik logs nothing for a proof
-     * @param watched whether another node could take over, so that its silence has to be noticed soon
+     * @param settings a text that changes with the node's reported settings; when it changes, the way is proven anew at
+     *     once
+     * @param quiet whether the node's Traefik logs nothing for a proof
+     * @param watched whether another node could take over, so that this node's silence has to be noticed soon
      */
     public record Question(String settings, boolean quiet, boolean watched) {}
 
     /**
-     * The results.
+     * The results of the proofs.
      *
-     * @param proven the ways that believe the PROXY header; one that falls silent stays among them
-     * @param silent those that did not answer their last try
+     * @param proven the ways whose entry point believes the PROXY header; a way that falls silent stays among them
+     * @param silent the ways that did not answer their last try
      */
     public record Known(Set<Way> proven, Set<Way> silent) {}
 
     private record Tried(String settings, ProofSchedule schedule, boolean silent, long proofDue, long due) {}
 
-    /** Begins with what an earlier process has proven. */
+    /** Starts with the ways that an earlier process has proven. */
     public PortProofs(Set<Way> proven) {
         proven.forEach(way -> tried.put(way, first(Optional.of(new HopProof(way.address(), true, true, true)))));
     }
@@ -56,7 +57,7 @@ public final class PortProofs {
         return new Tried("", ProofSchedule.of(proof), false, System.nanoTime(), System.nanoTime());
     }
 
-    /** Makes the tries that are due, and forgets all other ways. */
+    /** Runs the proofs that are due, and forgets the ways that are not asked about. */
     public Known prove(Map<Way, Question> questions) {
         tried.keySet().retainAll(questions.keySet());
         questions.forEach((way, question) ->
@@ -72,7 +73,7 @@ public final class PortProofs {
                 .collect(Collectors.toSet());
     }
 
-    /** The time until the next try is due. */
+    /** Returns the time until the next proof is due. */
     public Duration pause() {
         return Duration.ofNanos(tried.values().stream()
                 .mapToLong(one -> one.due() - System.nanoTime())
@@ -87,7 +88,7 @@ public final class PortProofs {
             return new Tried(last.settings(), last.schedule(), last.silent(), last.proofDue(), last.proofDue());
         }
         boolean answers = answers(way) || (!last.silent() && answers(way));
-        // A Traefik that is back may have other settings.
+        // A Traefik that answers again may have other settings, so its way is proven anew.
         boolean again = proves || (answers && last.silent());
         ProofSchedule schedule =
                 again ? last.schedule().after(answers ? attempt(way) : Optional.empty(), true) : last.schedule();
@@ -97,7 +98,10 @@ public final class PortProofs {
         return new Tried(question.settings(), schedule, !answers, proofDue, now + wait);
     }
 
-    /** A closed connection says yes only between two that were answered: a port that Docker publishes closes all while Traefik is away. */
+    /**
+     * Probes a way. A closed connection counts as yes only between two answered ones, since a port that Docker
+     * publishes closes every connection while Traefik is away.
+     */
     private static Optional<HopProof> attempt(Way way) {
         Endpoint address = way.address();
         boolean door = Knock.greet(address, PassedRouters.door(way.port())) == Knock.Reply.CLOSED;

@@ -4,18 +4,19 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Which proof of one way counts, and when the way is tried next. Pure.
+ * Decides which proof of a way to another node counts, and when the way is tried next. Pure.
  *
- * <p>A better result counts at once. A worse one has to repeat itself, since a Traefik that starts has none of our routers for a moment.
- * A node that does not answer changes nothing: its containers are judged by their checks.
+ * <p>A better result counts at once. A worse one has to repeat itself, since a Traefik that starts has none of
+ * Outrider's routers for a moment. A node that does not answer changes nothing: its containers are judged by their
+ * checks.
  *
- * @param proof the one that counts; empty: there is none yet
+ * @param proof the proof that counts; empty if there is none yet
  * @param doubts how many results in a row were worse than that
- * @param misses how many tries in a row left something to wish for
+ * @param misses how many tries in a row had no answer or an incomplete proof
  */
 record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
-    // With our routers in place a result is clear. Without them Traefik may only be late: it takes a file up to 2 s
-    // after the last one.
+    // With Outrider's routers in place, a worse result is clear. Without them Traefik may only be late: it loads a file
+    // up to 2 s after the last one.
     private static final int CLEAR_DOUBTS = 2;
     private static final int UNCLEAR_DOUBTS = 10;
     private static final int QUICK_TRIES = 12;
@@ -30,9 +31,9 @@ record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
     }
 
     /**
-     * The same after a try.
+     * Returns the schedule after one more try.
      *
-     * @param found empty: the node did not answer
+     * @param found the result; empty if the node did not answer
      * @param wantsProxy whether both nodes are set up for the PROXY hop
      */
     ProofSchedule after(Optional<HopProof> found, boolean wantsProxy) {
@@ -50,7 +51,7 @@ record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
     }
 
     /**
-     * The time until the next try. It doubles while something is lacking.
+     * The time until the next try. It doubles while the proof stays incomplete.
      *
      * @param quiet whether the other node's Traefik logs nothing for a try
      */

@@ -1,8 +1,9 @@
 /**
- * Proofs of the ways from this node to the other nodes' entry points.
+ * Proves the ways from this node to the other nodes' entry points.
  *
- * <p>In come addresses and questions. Out goes what real connections have shown: where an address leads, which source the other node sees,
- * and whether this node's own proxies reach it. Nothing here knows of routes, and no proof reaches an application.
+ * <p>In come addresses and the properties to test. Out goes what real connections have shown: where an address leads,
+ * which source the other node sees, and whether this node's own proxies reach it. Nothing here knows of routes, and no
+ * proof reaches an application.
  */
 @NullMarked
 package org.bolabaden.outrider.discovery.ways;
