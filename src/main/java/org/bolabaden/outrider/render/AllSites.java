@@ -4,20 +4,23 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import java.util.Map;
 
-/** What a template has to know of the sites of all services together. */
+/** The facts about the sites of all services together that a template needs. */
 @RegisterForReflection
 public record AllSites(List<ServiceModel> http, List<ServiceModel> tcp) {
-    /** Of the http services with a site, those by a host name: HAProxy tries them before the services that have none. */
+    /**
+     * The routes by exact host name of the HTTP services with a site. HAProxy tries them before the services without a
+     * site.
+     */
     public List<HaproxyRoute> namedRoutes() {
         return HaproxyRoute.of(http).filter(route -> !route.claim().wild()).toList();
     }
 
-    /** Those by a pattern, which it tries last. */
+    /** The routes by host pattern, which HAProxy tries last. */
     public List<HaproxyRoute> wildRoutes() {
         return HaproxyRoute.of(http).filter(route -> route.claim().wild()).toList();
     }
 
-    /** The hosts of which services have paths, as an ACL compares them. */
+    /** The hosts that are divided among services by path, each as the match of an ACL. */
     public List<String> dividedHosts() {
         return HaproxyRoute.of(http)
                 .map(HaproxyRoute::claim)
@@ -27,7 +30,7 @@ public record AllSites(List<ServiceModel> http, List<ServiceModel> tcp) {
                 .toList();
     }
 
-    /** Conditions of requests that would get round the login of a path. */
+    /** The ACL conditions for requests that would bypass a path's login by spelling the path in another case. */
     public List<String> disguisedPaths() {
         return HaproxyRoute.of(http)
                 .map(HaproxyRoute::disguised)
@@ -52,17 +55,17 @@ public record AllSites(List<ServiceModel> http, List<ServiceModel> tcp) {
         return http.stream().anyMatch(service -> service.site().plain());
     }
 
-    /** Whether the servers of one speak HTTP/2. */
+    /** Whether the servers of any HTTP service speak HTTP/2. */
     public boolean anyHttp2() {
         return http.stream().anyMatch(service -> service.site().http2());
     }
 
-    /** Whether one has its routers in two layers. */
+    /** Whether any HTTP service has its routers in two layers, for a rate limit. */
     public boolean anyLayers() {
         return http.stream().anyMatch(service -> service.routers().layers() != null);
     }
 
-    /** The longest {@code timeout} of the http services; 0: none has one. */
+    /** The longest {@code timeout} of the HTTP services; 0 if none has one. */
     public long longestTimeoutMillis() {
         return http.stream()
                 .mapToLong(service -> service.site().haproxy().timeoutMillis())

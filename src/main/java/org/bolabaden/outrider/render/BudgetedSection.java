@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A section that is written as Qute's own one, and evaluated within a {@link RenderBudget}.
+ * A template section that has the syntax of one of Qute's own, and is evaluated within a {@link RenderBudget}.
  *
- * @param syntax Qute's own
- * @param make makes what evaluates it
+ * @param syntax Qute's factory for that section
+ * @param make creates the helper that evaluates the section
  */
 record BudgetedSection(SectionHelperFactory<?> syntax, Function<SectionInitContext, SectionHelper> make)
         implements SectionHelperFactory<SectionHelper> {
-    /** One of those that hold another template. */
+    /** Wraps a section that contains another template, such as an include, so that its nesting is limited. */
     static BudgetedSection nested(SectionHelperFactory<?> section, RenderBudget budget) {
         return new BudgetedSection(section, context -> {
             SectionHelper helper = section.initialize(context);

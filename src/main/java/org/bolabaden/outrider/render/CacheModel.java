@@ -3,10 +3,10 @@ package org.bolabaden.outrider.render;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 
 /**
- * What may be cached.
+ * Which responses of a service may be cached.
  *
  * @param scope {@code static} or {@code all}
- * @param seconds for how long
+ * @param seconds how long they may be cached
  */
 @RegisterForReflection
 public record CacheModel(String scope, long seconds) implements ModelPart {}

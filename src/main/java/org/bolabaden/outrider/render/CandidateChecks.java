@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * Which candidates may replace their outputs, as far as the proxies' own checks can tell: they judge all the candidates of
- * a proxy at once, together with those of its files that stay. The user's commands are {@link ValidateCommands}.
+ * Runs the proxies' own checks on the candidates. A check judges all candidates of a proxy at once, together with that
+ * proxy's unchanged files. The user's commands are run by {@link ValidateCommands}.
  */
 record CandidateChecks(Map<Proxy, OutputCheck> checks) {
     CandidateChecks {
@@ -23,45 +23,52 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
     }
 
     /**
-     * Judges.
+     * Checks the candidates.
      *
-     * @param changed what shall be written
-     * @param standing the files that are there now, for what refers to them
-     * @return what is wrong with which; one that is missing has passed
+     * @param changed the candidates that are to be written
+     * @param standing the present files, to which the candidates may refer
+     * @return the problems by template; a template without an entry has passed
      */
     Map<Template, List<String>> problems(List<Candidate> changed, List<Candidate> standing) {
         Map<Template, List<String>> problems = new HashMap<>();
         for (Proxy proxy : Proxy.values()) {
-            problems.putAll(problems(of(proxy), ofOneMind(proxy, changed), ofOneMind(proxy, standing)));
-            problems.putAll(ownProblems(of(proxy), own(proxy, changed), ofOneMind(proxy, standing)));
+            problems.putAll(problems(of(proxy), readTogether(proxy, changed), readTogether(proxy, standing)));
+            problems.putAll(ownProblems(of(proxy), own(proxy, changed), readTogether(proxy, standing)));
         }
         return problems;
     }
 
-    /** What a file defines for its proxy and the text that shall replace it does not. */
+    /** Returns the definitions that the file on disk has and the text that would replace it lacks. */
     List<String> lost(RenderedOutput next, FileContent disk) {
         return of(next.proxy()).lost(disk.text(), next.text());
     }
 
-    /** The model with what this rendering takes over from the machine and from the text that it replaces. */
+    /**
+     * Completes the model with the facts that this rendering takes from the machine and from the text that it replaces.
+     */
     TemplateModel complete(Template template, TemplateModel model, PreviousOutput earlier) {
         return of(Proxy.of(template)).complete(model, earlier);
     }
 
-    /** Whether a file differs from what we wrote only in the part that is the user's. */
+    /** Returns true if a file differs from the text that Outrider wrote only in the user's part. */
     boolean sameButForUsersPart(Template template, String written, FileContent disk) {
         return of(Proxy.of(template)).sameButForUsersPart(written, disk.text());
     }
 
-    /** The user's own haproxy.cfg apart, all files of a proxy are read as one. */
-    private static List<Candidate> ofOneMind(Proxy proxy, List<Candidate> candidates) {
+    /**
+     * Returns the files that a proxy reads as one configuration: all of its files, except the user's own haproxy.cfg.
+     */
+    private static List<Candidate> readTogether(Proxy proxy, List<Candidate> candidates) {
         return candidates.stream()
                 .filter(candidate -> candidate.proxy() == proxy)
                 .filter(candidate -> proxy != Proxy.HAPROXY || builtin(candidate.template()))
                 .toList();
     }
 
-    /** The user's own haproxy.cfg may need files and options that only his own command knows; then that judges it. */
+    /**
+     * Returns the user's own HAProxy files that have no validate command. Such a file may need files and options that
+     * only the user's command knows, so a command replaces this check.
+     */
     private static List<Candidate> own(Proxy proxy, List<Candidate> candidates) {
         return candidates.stream()
                 .filter(candidate -> proxy == Proxy.HAPROXY && candidate.proxy() == proxy)
@@ -70,7 +77,10 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
                 .toList();
     }
 
-    /** Each alone, or as one file of several: it is not known how the user's proxy reads them. */
+    /**
+     * Checks each of the user's files alone, and else as one of several, since it is not known how the user's proxy
+     * reads them.
+     */
     private static Map<Template, List<String>> ownProblems(
             OutputCheck check, List<Candidate> own, List<Candidate> standing) {
         Map<Template, List<String>> problems = new HashMap<>();
@@ -97,7 +107,7 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
             return Map.of();
         }
         Map<Template, List<String>> problems = new HashMap<>();
-        // One bad file shall not hold back the good ones: each is tried alone among the files that stay.
+        // One bad file must not hold back the good ones, so each is checked alone with the unchanged files.
         List<Candidate> good = new ArrayList<>();
         for (Candidate candidate : changed) {
             List<String> alone = changed.size() == 1 ? together : run(check, List.of(candidate), standing);
@@ -125,7 +135,10 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
         return settledPlaces(check.problems(whole), changed);
     }
 
-    /** A candidate's name is another one each time; the operator knows the output's. */
+    /**
+     * Replaces the candidates' temporary paths in the problems by the outputs' paths, which are stable and known to the
+     * operator.
+     */
     static List<String> settledPlaces(List<String> problems, List<Candidate> candidates) {
         return problems.stream()
                 .map(problem -> {

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.registry.RouteLeg;
 /** Finds the priority of Outrider's routers for hosts that no other router takes. It is 1, unless another router is as low. Pure. */
 final class CatchAllPriority {
     private static final int USUAL = 1;
-    // Labels are read down to half of this, and a Traefik for 32 bits accepts it.
+    // The priorities of labels are clamped at half of this, and a 32-bit Traefik accepts it.
     private static final int BELOW_LABELS = -TraefikRouters.ABOVE_LABELS;
 
     private CatchAllPriority() {}

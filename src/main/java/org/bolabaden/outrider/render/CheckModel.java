@@ -7,13 +7,13 @@ import org.bolabaden.outrider.registry.StatusRanges;
 /**
  * How backends are checked.
  *
- * @param type {@code http} or {@code tcp}; what follows is empty for the latter
+ * @param type {@code http} or {@code tcp}; the HTTP fields are empty for {@code tcp}
  * @param method the HTTP method
  * @param path the request target: free text, quote it
  * @param host the {@code Host} header
  * @param status the status codes that pass, as written: {@code 200-399,404}
  * @param body text that the body must contain: free text, quote it
- * @param usual whether more status codes pass than 200 to 399, but nobody is known to answer with one of those
+ * @param usual true if codes outside 200 to 399 pass, but no backend is known to answer with one
  * @param intervalMillis from the start of one check to the start of the next
  * @param timeoutMillis for the whole check
  */
@@ -31,19 +31,20 @@ public record CheckModel(
         implements ModelPart {
 
     /**
-     * Whether Traefik can make this check itself and comes to our verdict: over HTTP, with a path that it does not
-     * take for something else, and with status codes that it can tell apart.
+     * Whether Traefik can make this check itself with the same verdict as Outrider. That needs an HTTP check, a path
+     * that Traefik does not alter, and status codes that it can tell apart.
      */
     public boolean suitsTraefik() {
         return type.equals("http") && isKeptByUrls(path) && (!onlyStatus().isEmpty() || usual || areUsual(status));
     }
 
-    /** The one status code that passes; empty: several do. */
+    /** The only status code that passes the check; empty if several do. */
     public String onlyStatus() {
         return status.length() == 3 ? status : "";
     }
 
-    // Traefik resolves the path like a link: //host is another host, dots go up, and what no URL has is encoded.
+    // Traefik resolves a check's path like a link: //host is another host, dots go up, and characters that no URL has
+    // are encoded.
     private static boolean isKeptByUrls(String path) {
         try {
             URI at = URI.create("http://h");
@@ -54,7 +55,7 @@ public record CheckModel(
         }
     }
 
-    // Without a code of its own Traefik takes these for healthy.
+    // Unless its check names a status code, Traefik takes 200 to 399 for healthy.
     private static boolean areUsual(String status) {
         return StatusRanges.parse(status).ranges().stream().allMatch(range -> range.from() >= 200 && range.to() <= 399);
     }

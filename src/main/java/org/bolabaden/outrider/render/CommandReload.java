@@ -8,10 +8,9 @@ import org.bolabaden.outrider.process.Commands;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * Reloads by the user's command alone: that it ends with 0 is all the proof there is.
+ * Reloads a proxy by the user's command alone. The command's exit code 0 is the only proof of success.
  *
- * @param commands what runs them
- * @param limit after which the command is killed, with all it started
+ * @param limit the time after which the command is killed, with all processes that it started
  */
 public record CommandReload(Commands commands, Duration limit) implements Reload {
     @Override

@@ -6,17 +6,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What differs between two versions of an output. */
+/** Describes the differences between two versions of an output. */
 public final class Diffs {
-    // What diff -u shows.
+    // The number of context lines that diff -u shows.
     private static final int CONTEXT = 3;
 
     private Diffs() {}
 
     /**
-     * The difference as {@code diff -u} prints it, each line ended by a line break; empty: there is none.
+     * The difference as {@code diff -u} prints it, each line ended by a line break; empty if the texts are equal.
      *
-     * @param name of the file, in the two header lines
+     * @param name the file's name, for the two header lines
      */
     public static String unified(String oldText, String newText, String name) {
         List<String> old = lines(oldText);
@@ -27,7 +27,8 @@ public final class Diffs {
 
     /** How much changed, in a few words: {@code 3 lines added, 1 removed}. */
     public static String summary(String oldText, String newText) {
-        // Counted, not aligned: a diff takes the square of the changed lines. A line that has moved is no change.
+        // Lines are counted and not aligned, because a diff takes time in the square of the changed lines. A moved line
+        // counts as no change.
         Map<String, Integer> more = new HashMap<>();
         newText.lines().forEach(line -> more.merge(line, 1, Integer::sum));
         oldText.lines().forEach(line -> more.merge(line, -1, Integer::sum));

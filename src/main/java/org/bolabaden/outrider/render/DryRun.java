@@ -31,7 +31,7 @@ record DryRun(
             } catch (TemplateException mistake) {
                 problems.put(template, List.of(String.valueOf(mistake.getMessage())));
             } catch (IOException toldBelow) {
-                // What is there cannot be read.
+                // The existing file cannot be read, which the preview reports below.
             }
         }
         problems.putAll(check(templates, texts));
@@ -53,7 +53,7 @@ record DryRun(
         }
     }
 
-    /** What a round would say of a file that it leaves alone. */
+    /** Returns the reason for which a real round would leave the file alone; empty if it would write the file. */
     private Optional<String> held(Template template, String text, Optional<FileContent> file) {
         if (store.isClosed(template.output())) {
             return Optional.empty();
@@ -91,7 +91,10 @@ record DryRun(
         }
     }
 
-    /** With what the users' commands have against those that pass: all at once, so that one that hangs is all there is to wait. */
+    /**
+     * Adds the problems that the users' validate commands find in the candidates that passed. The commands run in
+     * parallel, so the wait is at most one time limit.
+     */
     private Map<Template, List<String>> judged(List<Candidate> candidates, Map<Template, List<String>> found) {
         Map<Template, List<String>> problems = new HashMap<>(found);
         Map<Template, CompletableFuture<ValidateResult>> verdicts = new HashMap<>();

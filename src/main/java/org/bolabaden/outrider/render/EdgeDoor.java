@@ -6,14 +6,14 @@ import org.bolabaden.outrider.registry.EntryPoints;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * Where this node's routers for other nodes' routes listen.
+ * The entry point at which this node's routers for other nodes' routes listen.
  *
- * @param entryPoint its name; empty: at all entry points, since Traefik was not seen yet
+ * @param entryPoint its name; empty for all entry points, if Traefik was not read yet
  * @param tls whether a router has to ask for TLS itself
  */
 record EdgeDoor(String entryPoint, boolean tls) {
 
-    /** Empty where this node has no entry point for that scheme, or one that only redirects. */
+    /** Finds the entry point for that scheme; empty if this node has none, or one that only redirects. */
     static Optional<EdgeDoor> of(EdgeScheme scheme, EntryPoints here, NodeSettings.Traefik settings) {
         boolean secure = scheme == EdgeScheme.HTTPS;
         Optional<String> name = here.of(scheme).or(secure ? settings::httpsEntryPoint : settings::httpEntryPoint);

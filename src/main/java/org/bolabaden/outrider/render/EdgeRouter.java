@@ -6,22 +6,23 @@ import org.bolabaden.outrider.registry.Hops;
 import org.bolabaden.outrider.registry.RouteLeg;
 
 /**
- * How this node's Traefik passes on the requests of a discovered route, at one entry point. There are three routers for it, by the number
- * of hops that a request has made, and a fourth where this node's own label cares for the visitor's address.
+ * How this node's Traefik passes on the requests of a discovered route, at one entry point. There are three routers for
+ * it, by the number of hops that a request has made, and a fourth where this node's own label depends on the visitor's
+ * address.
  *
- * <p>The built-in template takes their rules from {@link #rules}. {@link #first}, {@link #second}, {@link #last} and {@link #unlisted} are
- * for users' copies of its earlier form, whose middlewares do not name the host of a hop.
+ * <p>The built-in template takes their rules from {@link #rules}. {@link #first}, {@link #second}, {@link #last} and
+ * {@link #unlisted} are for users' copies of its earlier form, whose middlewares do not name the host of a hop.
  *
- * @param name of the service; with {@code :http} behind it for the plain routers of a service that has HTTPS too
- * @param priority of the two routers that pass requests on: below every label, or above this node's own while its container is sick,
- *     drained or away
- * @param lowest of the router that passes nothing on: below every label
+ * @param name the service's name, with {@code :http} appended for the plain routers of a service that has HTTPS too
+ * @param priority the priority of the two routers that pass requests on: below every label, or above this node's own
+ *     while its container is sick, drained or away
+ * @param lowest the priority of the router that passes nothing on: below every label
  * @param entryPoint where the requests arrive; empty: at all entry points
  * @param tls whether the routers have to ask for TLS
  * @param options the name of their TLS options; empty: the default
  * @param serverName the name to ask the other nodes for by TLS; empty: Traefik sends the requests on without TLS
  * @param ca the file with the authorities of the nodes' certificates; empty: the system's
- * @param to what HAProxy is asked for on the PROXY hop; empty: the hop is by headers
+ * @param to the destination that Traefik names to HAProxy on the PROXY hop; empty: the hop is by headers
  * @param http2 whether it is HTTP/2 all the way
  * @param balance how requests are spread: {@code leastconn}, for example
  * @param sticky whether Traefik keeps a visitor with one node
@@ -48,20 +49,23 @@ public record EdgeRouter(
         places = List.copyOf(places);
     }
 
-    /** Another node's Traefik, or this node's HAProxy, and its share. It has a name while Traefik shall count it apart. */
+    /**
+     * A server to which Traefik sends a route's requests, and its weight: another node's Traefik, or this node's
+     * HAProxy. It has a name only while Traefik counts its requests separately.
+     */
     public record Place(String url, int weight, String name) {}
 
-    /** Whether each place has a service of its own in Traefik. */
+    /** Whether each destination has a service of its own in Traefik, so that its requests are counted separately. */
     public boolean apart() {
         return places.size() > 1 && !places.getFirst().name().isEmpty();
     }
 
-    /** The places, divided into Traefik's load balancers. */
+    /** The destinations, divided into Traefik's load balancers. */
     public List<List<Place>> balancers() {
         return apart() ? places.stream().map(List::of).toList() : List.of(places);
     }
 
-    /** The same way for other requests. */
+    /** Returns a router that sends other requests the same way as this one. */
     EdgeRouter as(String otherName, String otherRule, List<String> hosts, String asked) {
         HopRules other = new HopRules(otherRule, rules.except(), hosts, rules.terms(), rules.guard(), rules.peers());
         return new EdgeRouter(
@@ -81,27 +85,27 @@ public record EdgeRouter(
                 places);
     }
 
-    /** Which requests are the route's: free text, quote it. */
+    /** The rule of the route's requests. It is free text, so a template must quote it. */
     public String rule() {
         return rules.taken();
     }
 
-    /** The address ranges that this node lets in, in the owner's place; empty: all. */
+    /** The address ranges that this node lets in, in the owner's place; empty if it lets in all. */
     public List<String> allowed() {
         return to.isEmpty() ? rules.terms().allowed() : List.of();
     }
 
-    /** What the next node is told of how the visitor's address was taken care of; empty: nothing. */
+    /** The header value that tells the next node how the visitor's address was handled; empty if none is sent. */
     public String list() {
         return to.isEmpty() ? Hops.list(allowed()) : Hops.OF_VISITOR;
     }
 
-    /** The priority of the router that protects this node's own label; 0: there is none. */
+    /** The priority of the router that protects this node's own label; 0 if there is none. */
     public int guard() {
         return rules.guard().map(RouteLeg.Guard::priority).orElse(0);
     }
 
-    /** The address ranges of this node's own label. */
+    /** The address ranges that this node's own label lets in. */
     public List<String> guarded() {
         return rules.guard().map(own -> own.terms().allowed()).orElse(List.of());
     }
@@ -132,7 +136,7 @@ public record EdgeRouter(
         return rules.refused();
     }
 
-    /** Leaves out the key in {@link #to}. */
+    /** Leaves out {@link #to}, which contains the secret key of the PROXY hop. */
     @Override
     public String toString() {
         return name + " to " + places;

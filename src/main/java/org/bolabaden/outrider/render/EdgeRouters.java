@@ -35,18 +35,19 @@ final class EdgeRouters {
     }
 
     /**
-     * Those of all discovered services.
+     * Makes the routers of all discovered services.
      *
-     * <p>Traefik builds every router anew at each change. With three for each of a thousand names that takes it more than a second, with
-     * fifty names in a router a tenth. So where there are many names, those that go the same way share their routers, and on the hop by
-     * headers the connections that are made in the name of the first.
+     * <p>Traefik builds every router anew at each change. With three routers for each of a thousand names that takes
+     * more than a second, and with fifty names in a router a tenth of that. So if there are many names, those that go
+     * the same way share their routers. On the hop by headers they also share the connections, which are made with the
+     * first one's server name.
      */
     static List<EdgeRouter> of(Plan plan, NodeSettings.Traefik settings) {
         EdgeRouters maker = new EdgeRouters(plan.forwarding(), settings);
         List<ServicePlan> discovered = plan.services().values().stream()
                 .filter(service -> service.service().route().isPresent())
                 .toList();
-        // A resolver would ask for one certificate with all names of a router.
+        // Routers are not shared under a resolver, which would ask for one certificate with all names of a router.
         boolean many = settings.certificateResolver().isEmpty() && discovered.size() > FEW;
         List<EdgeRouter> all = new ArrayList<>();
         Map<EdgeRouter, List<EdgeRouter>> alike = new LinkedHashMap<>();
@@ -69,8 +70,8 @@ final class EdgeRouters {
     }
 
     /**
-     * Whether a route may share its routers: a whole host for everybody. A drain is proven by the name of its router, so a drained
-     * route has its own.
+     * Returns true if a route may share its routers with others: it takes a whole host and lets in every visitor. A
+     * drain is proven by the name of its router, so a drained route has its own.
      */
     private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, RouteLeg leg) {
         return route.rule().equals("Host(`" + route.host() + "`)")
@@ -139,7 +140,10 @@ final class EdgeRouters {
                         places));
     }
 
-    /** Names the pool by the host where it can, so that routes which share their routers ask for the same. */
+    /**
+     * Returns the destination that Traefik names to HAProxy. The pool is named by the host if possible, so that routes
+     * which share their routers send the same value.
+     */
     private static String request(Forwarding.Listener listener, Service service, DiscoveredRoute route, RouteLeg leg) {
         String pool = service.name().value().equals(route.host())
                 ? HopNames.byHost(leg.scheme())
@@ -163,7 +167,7 @@ final class EdgeRouters {
                 .toList();
     }
 
-    /** Whether this node's container shall get no visitors now, or there is none. */
+    /** Returns true if this node's container must get no visitors now, or there is none. */
     private static boolean isPassedOver(ServicePlan plan) {
         return plan.servers().stream()
                 .filter(server -> server.backend().local())
@@ -171,7 +175,10 @@ final class EdgeRouters {
                         || server.caveats().contains(Caveat.ABSENT));
     }
 
-    /** The other nodes that may serve. When none may, those that are not known to have lost the container. */
+    /**
+     * Returns the other nodes that may serve the route. If none may, returns those that are not known to have lost the
+     * container.
+     */
     private static List<EdgeRouter.Place> places(List<ServerPlan> others, DiscoveredRoute route, RouteLeg leg) {
         List<ServerPlan> up = others.stream().filter(EdgeRouters::isUp).toList();
         List<ServerPlan> asked = up.isEmpty()
@@ -179,7 +186,7 @@ final class EdgeRouters {
                         .filter(server -> !server.caveats().contains(Caveat.ABSENT))
                         .toList()
                 : up;
-        // In lowest terms, so that the first check of a single owner changes no file.
+        // The weights are reduced to lowest terms, so that the first check of a single owner changes no file.
         int unit = up.stream().mapToInt(server -> server.weight().value()).reduce(0, EdgeRouters::commonDivisor);
         return asked.stream()
                 .map(server -> new EdgeRouter.Place(
@@ -202,7 +209,7 @@ final class EdgeRouters {
         return server.admin() == ServerPlan.Admin.READY && server.weight().value() > 0;
     }
 
-    /** The URL as Traefik's file has it. */
+    /** Returns the URL in the form in which Traefik's file has it. */
     static String written(URI url, boolean http2) {
         return http2 ? url.toString().replaceFirst("^http:", "h2c:") : url.toString();
     }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.jspecify.annotations.Nullable;
 
-/** What went wrong, in one bounded line that stays the same while the fault does. */
+/** Describes a failure in one line of bounded length, which stays the same as long as the fault does. */
 final class ErrorText {
     static final String NOT_WRITTEN = ": cannot be written: ";
 
@@ -35,22 +35,22 @@ final class ErrorText {
 
     /** Why an output could not be written, with what to do. */
     static String notWritten(Path output, IOException fault) {
-        String words = words(fault);
+        String reason = words(fault);
         String remedy =
                 switch (fault) {
                     case NoSuchFileException missing ->
                         "make the directory " + output.toAbsolutePath().getParent();
                     case AccessDeniedException denied -> "let this user write the file and its directory";
-                    default -> remedy(words);
+                    default -> remedy(reason);
                 };
-        return output + NOT_WRITTEN + words + (remedy.isEmpty() ? "" : "; " + remedy);
+        return output + NOT_WRITTEN + reason + (remedy.isEmpty() ? "" : "; " + remedy);
     }
 
-    private static String remedy(String words) {
-        if (words.contains("No space") || words.contains("quota")) {
+    private static String remedy(String reason) {
+        if (reason.contains("No space") || reason.contains("quota")) {
             return "make room on its file system";
         }
-        return words.contains("Read-only") ? "mount its file system writable" : "";
+        return reason.contains("Read-only") ? "mount its file system writable" : "";
     }
 
     /** Problems, joined to a line: the first ten, each shortened. */

@@ -13,12 +13,12 @@ import java.util.Optional;
 import org.bolabaden.outrider.files.Sha256;
 import org.jspecify.annotations.Nullable;
 
-/** What is in a file, byte for byte, and its fingerprint. */
+/** The bytes of a file, and their fingerprint. */
 final class FileContent {
     private static final int REPLACEMENT = 0xfffd;
 
     private final byte[] bytes;
-    // Made when it is asked for; two threads would make the same.
+    // The hash is computed when first needed. A race is harmless, since two threads compute the same value.
     private @Nullable String sha256;
 
     private FileContent(byte[] bytes) {
@@ -29,7 +29,7 @@ final class FileContent {
         return new FileContent(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The file's content now; empty: there is no such file. */
+    /** Reads a file's present content; empty if there is no such file. */
     static Optional<FileContent> read(Path file) throws IOException {
         try {
             return Optional.of(new FileContent(Files.readAllBytes(file)));
@@ -38,7 +38,7 @@ final class FileContent {
         }
     }
 
-    /** Whether both have the same bytes, or both are missing. */
+    /** Returns true if both contents have the same bytes, or both are missing. */
     static boolean areSame(Optional<FileContent> one, Optional<FileContent> other) {
         return Arrays.equals(
                 one.map(content -> content.bytes).orElse(null),
@@ -49,7 +49,7 @@ final class FileContent {
         return bytes.clone();
     }
 
-    /** In hexadecimal digits. */
+    /** Returns the content's SHA-256 in hexadecimal digits. */
     String fingerprint() {
         String known = sha256;
         if (known == null) {
@@ -59,9 +59,12 @@ final class FileContent {
         return known;
     }
 
-    /** As text; a file that is not in UTF-8 is taken for Latin-1, so that what is kept of it loses no letter. */
+    /**
+     * Returns the content as text. A file that is not UTF-8 is read as Latin-1, so that the parts that are kept lose no
+     * letter.
+     */
     String text() {
-        // A decoder takes three times the memory.
+        // The String constructor is tried first, because a strict decoder takes three times the memory.
         String text = new String(bytes, StandardCharsets.UTF_8);
         if (text.indexOf(REPLACEMENT) < 0) {
             return text;

@@ -10,7 +10,9 @@ import org.bolabaden.outrider.registry.HostPattern;
 /** Requests or connections that a frontend of HAProxy sends to a service. */
 @RegisterForReflection
 public record HaproxyRoute(ServiceModel service, SiteModel.Claim claim) {
-    /** Those of these services in the order in which they are tried, as {@link HostClaim} has it. */
+    /**
+     * Returns the routes of these services in the order in which HAProxy tries them, which {@link HostClaim} defines.
+     */
     static Stream<HaproxyRoute> of(List<ServiceModel> services) {
         return services.stream()
                 .flatMap(service -> service.site().claims().stream().map(claim -> new HaproxyRoute(service, claim)))
@@ -18,7 +20,7 @@ public record HaproxyRoute(ServiceModel service, SiteModel.Claim claim) {
                         .thenComparing(route -> -route.claim.path().length()));
     }
 
-    /** Of a request over HTTP. */
+    /** The ACL condition that matches this route's HTTP requests. */
     public String condition() {
         return "{ var(txn.host) " + claim.match() + " }"
                 + (claim.path().isEmpty() ? "" : " { var(txn.path) " + path() + " }");
@@ -30,7 +32,10 @@ public record HaproxyRoute(ServiceModel service, SiteModel.Claim claim) {
                 : "-m beg " + claim.path() + "/";
     }
 
-    /** Of a request for its path in other letters, which many a backend reads as the same; empty: nobody is kept out there. */
+    /**
+     * The ACL condition for requests that spell this route's path in another case, which many backends read as the same
+     * path; empty if the path has no guard.
+     */
     public String disguised() {
         return claim.guarded() && !claim.path().isEmpty()
                 ? "{ var(txn.host) " + claim.match() + " } { var(txn.path) -i " + path() + " } !{ var(txn.path) "

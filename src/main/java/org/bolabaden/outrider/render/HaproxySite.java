@@ -11,12 +11,12 @@ import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.Site;
 
-/** Says a {@link Site} in HAProxy's words, in the order in which {@link TraefikSite} does. Pure. */
+/** Translates a {@link Site} into HAProxy's rules, in the same order as {@link TraefikSite} does. Pure. */
 final class HaproxySite {
     /** The action of the script that asks the server of {@code forward_auth}. */
     static final String ASK = "http-request lua.outrider-auth ";
 
-    // What fits into HAProxy's buffer beside any headers.
+    // This many bytes of a body fit into HAProxy's buffer beside any headers.
     private static final long COUNTED_BYTES = 4_096;
 
     private final Site site;
@@ -30,24 +30,24 @@ final class HaproxySite {
     }
 
     static SiteModel.ForHaproxy of(Service service, LoginFile users, String cookie) {
-        HaproxySite said = new HaproxySite(service);
+        HaproxySite builder = new HaproxySite(service);
         Site site = service.site();
         boolean http = service.section() == Section.HTTP;
-        site.timeout().ifPresent(time -> said.timeout(time, http));
-        said.allow(http ? "http-request deny" : "tcp-request content reject");
+        site.timeout().ifPresent(time -> builder.timeout(time, http));
+        builder.allow(http ? "http-request deny" : "tcp-request content reject");
         if (site.entrance().options().isPresent()) {
-            // They may ask for a client's certificate.
-            said.rules.add("http-request deny deny_status 503 if TRUE");
+            // HAProxy refuses a site with Traefik's TLS options, since these may ask for a client certificate.
+            builder.rules.add("http-request deny deny_status 503 if TRUE");
         }
-        site.access().rate().ifPresent(said::limit);
-        Redirect.of(site).forEach(said::redirect);
-        site.access().users().ifPresent(file -> said.login(users));
-        site.access().forward().ifPresent(said::ask);
-        site.access().largestBody().ifPresent(said::bound);
-        said.change();
-        site.errorPages().forEach(said::answerWith);
+        site.access().rate().ifPresent(builder::limit);
+        Redirect.of(site).forEach(builder::redirect);
+        site.access().users().ifPresent(file -> builder.login(users));
+        site.access().forward().ifPresent(builder::ask);
+        site.access().largestBody().ifPresent(builder::bound);
+        builder.change();
+        site.errorPages().forEach(builder::answerWith);
         if (!cookie.isEmpty()) {
-            said.rules.add("cookie " + cookie + " insert indirect nocache httponly");
+            builder.rules.add("cookie " + cookie + " insert indirect nocache httponly");
         }
         String options =
                 switch (service.wire().proxyProtocol()) {
@@ -56,8 +56,8 @@ final class HaproxySite {
                     default -> "";
                 };
         return new SiteModel.ForHaproxy(
-                List.copyOf(said.rules),
-                List.copyOf(said.sections),
+                List.copyOf(builder.rules),
+                List.copyOf(builder.sections),
                 (options.isEmpty() ? "" : options + " check-send-proxy")
                         + site.maxSessions().map(most -> " maxconn " + most).orElse(""),
                 site.entrance().certificate().map(Path::toString).orElse(""),
@@ -67,7 +67,7 @@ final class HaproxySite {
 
     private void timeout(Duration time, boolean http) {
         rules.add("timeout server " + time.toMillis() + "ms");
-        // WebSockets keep their hour.
+        // A shorter timeout does not apply to WebSockets, which keep their limit of an hour.
         if (!http || time.toHours() > 0) {
             rules.add("timeout tunnel " + time.toMillis() + "ms");
         }
@@ -87,7 +87,7 @@ final class HaproxySite {
         }
     }
 
-    /** What is refused does not count, so that who asks too often still gets his share. */
+    /** Adds the rate limit. Refused requests are not counted, so a client that asks too often still gets its share. */
     private void limit(Site.Rate rate) {
         long seconds = rate.period().toSeconds();
         sections.add("backend " + name + ":rate from outrider:http\n  stick-table type ipv6 size 100k expire "
@@ -102,7 +102,8 @@ final class HaproxySite {
                 ? "{ path -m reg " + Quoting.haproxy("^" + Quoting.regex(one.path()) + (one.below() ? "(/|$)" : "$"))
                         + " }"
                 : "{ var(txn.host) -m str " + one.host() + " }";
-        // With the host: a rest that begins with two slashes would name another one.
+        // The location includes the host, because a remaining path that begins with two slashes would name another
+        // host.
         String to = Quoting.haproxy((one.staysAtTheHost() ? "%[ssl_fc,iif(https,http)]://%[req.hdr(host)]" : "")
                 + one.to().replace("%", "%%") + "%[pathq,bytes(" + one.path().length() + ")]");
         rules.add("http-request redirect code 301 location " + to + " if METH_GET " + when);
@@ -124,7 +125,7 @@ final class HaproxySite {
         remove(auth.headers());
         rules.add(ASK + Quoting.haproxy(auth.url().toString()) + " ," + String.join(",", auth.headers()));
         rules.add("http-request use-service lua.outrider-refusal if { var(txn.refused) -m bool }");
-        // HAProxy goes on after a script that has failed.
+        // HAProxy goes on after a script has failed, so a request without the script's approval is denied.
         rules.add("http-request deny deny_status 500 if !{ var(txn.admitted) -m bool }");
     }
 
@@ -134,7 +135,10 @@ final class HaproxySite {
                 "http-request del-header " + Quoting.haproxy(HeaderSpellings.regex(List.of(header))) + " -m reg"));
     }
 
-    /** HAProxy cannot count a body as it passes: a longer one has to say how long it is. */
+    /**
+     * Adds the limit on a body's size. HAProxy cannot count a body as it passes, so a longer body must have a
+     * Content-Length.
+     */
     private void bound(long bytes) {
         long counted = Math.min(bytes + 1, COUNTED_BYTES);
         rules.add("acl sized req.hdr(content-length) -m found");

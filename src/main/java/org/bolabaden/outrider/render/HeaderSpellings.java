@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * or a digit is an underscore. So a visitor's {@code Remote_User} or {@code Remote.User} passes for the proxy's {@code Remote-User}. Pure.
  */
 final class HeaderSpellings {
-    // A name with four hyphens has 80 other spellings.
+    // Longer names are not expanded fully: a name with four hyphens has 80 other spellings already.
     private static final int MOST_PARTS = 5;
 
     private HeaderSpellings() {}
@@ -23,7 +23,10 @@ final class HeaderSpellings {
                 .collect(Collectors.joining("|", "^(", ")$"));
     }
 
-    /** The other spellings with underscores and dots, for a place that takes no expression. Of a long name, those with one of the two. */
+    /**
+     * Returns the other spellings with underscores and dots, for a place that takes no regular expression. A long name
+     * gets only the spelling with all underscores and that with all dots.
+     */
     static Stream<String> others(String name) {
         List<String> parts = List.of(name.split("-", -1));
         Stream<String> all =

@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A kept content of an output.
+ * An earlier content of an output that is kept in its history.
  *
  * @param file its name in the output's directory of the store
- * @param fingerprint of the content
- * @param structure which structure it has; empty: somebody else wrote it
+ * @param fingerprint the content's fingerprint
+ * @param structure the fingerprint of its structure; empty if Outrider did not write it
  * @param at when it was first kept
  */
 record HistoryEntry(String file, String fingerprint, Optional<String> structure, Instant at) {
@@ -16,7 +16,7 @@ record HistoryEntry(String file, String fingerprint, Optional<String> structure,
         return structure.isPresent();
     }
 
-    /** The number that the file's name begins with; 0: it has none. */
+    /** The number that the file's name begins with; 0 if it has none. */
     int number() {
         int dash = file.indexOf('-');
         try {

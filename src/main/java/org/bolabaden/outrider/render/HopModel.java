@@ -5,13 +5,14 @@ import java.util.List;
 import org.bolabaden.outrider.registry.AddressRange;
 
 /**
- * What the built-in templates need for discovered routes besides {@link EdgeRouter}s: for HAProxy the listener and the backends of the
- * PROXY hop, for Traefik the authorities and the routers that refuse. Texts are empty where there is no such thing.
+ * What the built-in templates need for discovered routes besides {@link EdgeRouter}s: for HAProxy the listener and the
+ * backends of the PROXY hop, for Traefik the authorities and the routers that refuse. Texts are empty where there is no
+ * such thing.
  *
  * @param bind where HAProxy listens for this node's Traefik
- * @param key what Traefik has to send there
+ * @param key the secret that Traefik must send to that listener
  * @param ca the file with the authorities of the nodes' certificates, for HAProxy; empty: the system's
- * @param authorities the same as PEM text, for Traefik, which may see no other file than the rendered one
+ * @param authorities these authorities as PEM text, for Traefik, which may see no other file than the rendered one
  * @param nodes the addresses of all nodes
  * @param direct the backends that lead to one node each
  * @param pools the backends that choose among the owners of one service
@@ -30,7 +31,7 @@ public record HopModel(
         List<Server> watched,
         List<Refusal> closed) {
 
-    /** Of a node that discovers nothing. */
+    /** The model of a node that discovers nothing. */
     public static final HopModel NONE =
             new HopModel("", "", "", "", List.of(), List.of(), List.of(), List.of(), List.of());
 
@@ -42,7 +43,10 @@ public record HopModel(
         closed = List.copyOf(closed);
     }
 
-    /** Without the weights, which HAProxy takes over its runtime socket, and without Traefik's routers. */
+    /**
+     * Returns the model without the weights, which HAProxy takes over its runtime socket, and without Traefik's
+     * routers.
+     */
     HopModel structure() {
         return new HopModel(
                 bind,
@@ -61,12 +65,12 @@ public record HopModel(
         return String.join(" ", AddressRange.PRIVATE);
     }
 
-    /** Changes with the authorities, so that HAProxy is reloaded for new ones. */
+    /** A short hash of the authorities. It changes HAProxy's file, so that HAProxy is reloaded for new authorities. */
     public String authoritiesMark() {
         return FileContent.of(authorities).fingerprint().substring(0, 8);
     }
 
-    /** Leaves out the key. */
+    /** Leaves out the key, which is a secret. */
     @Override
     public String toString() {
         return "hop at " + bind;
@@ -107,10 +111,11 @@ public record HopModel(
     /**
      * An entry point of another node.
      *
-     * @param name the node's
+     * @param name the node's name
      * @param address IP address and port
      * @param watch the name of the server that is checked for it
-     * @param cookie the value that Traefik gives the same node on the hop by headers, so that a cookie holds on both hops
+     * @param cookie the value that Traefik gives the same node on the hop by headers, so that a cookie holds on both
+     *     hops
      */
     public record Server(String name, String address, String watch, String cookie, int weight) {
         Server weighing(int other) {

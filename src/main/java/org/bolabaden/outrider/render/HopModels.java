@@ -16,9 +16,9 @@ import org.bolabaden.outrider.registry.Service;
 
 /** Makes the {@link HopModel} of a plan. Pure. */
 final class HopModels {
-    // There is no other node to try, so a slow handshake is better than none.
+    // A backend for a single node waits longer: there is no other node to try, so a slow handshake is better than none.
     private static final long DIRECT_CONNECT_MILLIS = 3_000;
-    // The limit includes the handshake: two or three round trips, which may take 300 ms each.
+    // The connect timeout includes the TLS handshake: two or three round trips, which may take 300 ms each.
     private static final long LEAST_CONNECT_MILLIS = 1_000;
 
     private HopModels() {}
@@ -106,7 +106,10 @@ final class HopModels {
                 .toList();
     }
 
-    /** By HostRegexp: Traefik orders no certificate for such a router, and its TLS options cannot conflict with those of a label. */
+    /**
+     * Makes a refusing router. Its rule uses HostRegexp, so that Traefik orders no certificate for it and its TLS
+     * options cannot conflict with a label's.
+     */
     private static HopModel.Refusal refusal(Forwarding.Closed closed, EdgeDoor door) {
         String mark =
                 FileContent.of(closed.rule() + closed.scheme()).fingerprint().substring(0, 8);

@@ -12,14 +12,15 @@ import org.bolabaden.outrider.registry.Hops;
 import org.bolabaden.outrider.registry.RouteLeg;
 
 /**
- * The rules of the routers for one discovered route, by the {@link Hops} that a request has made. Each request that the route takes
- * matches exactly one of {@link #first}, {@link #second} and {@link #last}, whatever a visitor writes into the headers.
+ * The rules of the routers for one discovered route, by the {@link Hops} that a request has made. Each request that the
+ * route takes matches exactly one of {@link #first}, {@link #second} and {@link #last}, whatever a visitor writes into
+ * the headers.
  *
- * @param rule the route's own
+ * @param rule the route's own rule
  * @param except rules of requests that belong to other routes
- * @param hosts that it takes; more than one where routes share their routers
- * @param terms what its owners ask of requests that come from a node
- * @param guard what this node's own label asks of them
+ * @param hosts the hosts that it takes; more than one where routes share their routers
+ * @param terms the conditions that its owners have for requests that come from a node
+ * @param guard the conditions that this node's own label has for them
  * @param peers the addresses of the other nodes
  */
 @RegisterForReflection
@@ -40,23 +41,26 @@ public record HopRules(
         peers = List.copyOf(peers);
     }
 
-    /** Requests of visitors, and those whose hops were counted for another host. */
+    /** The rule for requests that come from visitors, or whose hops were counted for another host. */
     public String first() {
         return "(" + taken() + ") && !(" + HOPPED + " && " + counted() + ")";
     }
 
-    /** Requests that another node sent here because it believed that this node has the container. */
+    /** The rule for requests that another node sent here because it believed that this node has the container. */
     public String second() {
         return "(" + taken() + ") && " + ONCE + " && " + counted() + (terms.matter() ? " && " + accepted(terms) : "");
     }
 
-    /** Requests that go no further: checks, second hops, and those of a node that has not taken care of the visitor's address. */
+    /**
+     * The rule for requests that go no further: checks, second hops, and requests from a node that has not handled the
+     * visitor's address.
+     */
     public String last() {
         String ended = terms.matter() ? "(" + TWICE + " || (" + ONCE + " && !" + accepted(terms) + "))" : TWICE;
         return "(" + taken() + ") && " + ended + " && " + counted();
     }
 
-    /** Requests that this node's own label must not get, because it would take a node for the visitor. */
+    /** The rule for requests that this node's own label must not get, because it would take a node for the visitor. */
     public String refused() {
         return guard.map(own -> "(" + rule + ") && " + HOPPED + " && " + counted() + " && !" + accepted(own.terms())
                         + without(own.except()))
@@ -77,7 +81,7 @@ public record HopRules(
         return hosts.size() == 1 ? hosts.getFirst() : "";
     }
 
-    /** The hops were counted for this host. */
+    /** Returns the condition that a request's hops were counted for this host. */
     private String counted() {
         String named = hosts.size() == 1
                 ? header(Hops.FOR, host())
@@ -88,10 +92,12 @@ public record HopRules(
     }
 
     /**
-     * The sender has taken care of the address, and this Traefik has understood it.
+     * Returns the condition that the sending node has handled the visitor's address, and that this Traefik has
+     * understood it.
      *
-     * <p>Traefik ignores the PROXY header and X-Forwarded-For of a sender that it does not trust, as when a masquerade begins. So a request
-     * is refused that claims a public address and has a private one, or claims a visitor's and has a node's.
+     * <p>Traefik ignores the PROXY header and X-Forwarded-For of a sender that it does not trust, as when a masquerade
+     * begins. So a request is refused that claims a public address and has a private one, or claims a visitor's and has
+     * a node's.
      */
     private String accepted(AddressTerms wanted) {
         List<String> notPublic = Stream.concat(

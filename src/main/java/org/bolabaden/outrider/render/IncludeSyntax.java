@@ -23,7 +23,7 @@ final class IncludeSyntax extends IncludeSectionHelper.Factory {
         }
         Matcher fragment = WITH_FRAGMENT.matcher(written);
         String name = fragment.matches() ? fragment.group(1) : written;
-        // Without a file it is a fragment of the template itself.
+        // An include without a file name refers to a fragment of the template itself.
         return name.isEmpty() ? written : find(context, name) + written.substring(name.length());
     }
 

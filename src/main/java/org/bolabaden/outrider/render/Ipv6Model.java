@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Where a port that is bound without an address takes IPv6, too.
+ * Decides whether a port that is bound without an address also listens for IPv6.
  *
  * @param present whether this machine has IPv6
  * @param taken ports on which another program listens for IPv6
@@ -20,7 +20,8 @@ public record Ipv6Model(boolean present, Set<Integer> taken) implements ModelPar
         taken = Collections.unmodifiableSet(new TreeSet<>(taken));
     }
 
-    // Two sockets, so that it works whatever net.ipv6.bindv6only is, and IPv4 clients keep their plain addresses.
+    // IPv4 and IPv6 get a socket each, so that net.ipv6.bindv6only does not matter and IPv4 clients keep their plain
+    // addresses.
     List<String> binds(String bind) {
         boolean both = present && bind.startsWith(":") && !taken.contains(Integer.parseInt(bind.substring(1)));
         return both ? List.of(bind, "[::]" + bind + " v6only") : List.of(bind);

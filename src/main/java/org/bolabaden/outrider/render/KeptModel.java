@@ -3,12 +3,13 @@ package org.bolabaden.outrider.render;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 
 /**
- * What lives on of the configuration that the user had before, or wrote into our file's part for it.
+ * The parts of the user's HAProxy configuration that are kept: from the file before Outrider's, or from the user's part
+ * of Outrider's file.
  *
- * @param settings whole sections that stand before ours: {@code global}, {@code resolvers} and the like
- * @param defaults his {@code defaults}, for his files that are read after ours
- * @param socket whether they define the runtime socket, so that we need not
- * @param logs whether his proxies write an access log
+ * @param settings whole sections that stand before Outrider's: {@code global}, {@code resolvers} and the like
+ * @param defaults the user's {@code defaults}, for the user's files that are read after Outrider's
+ * @param socket true if these sections define the runtime socket, so that Outrider need not
+ * @param logs true if the user's proxies write an access log
  */
 @RegisterForReflection
 public record KeptModel(String settings, String defaults, boolean socket, boolean logs) implements ModelPart {

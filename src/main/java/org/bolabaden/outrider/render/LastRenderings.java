@@ -7,15 +7,16 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * Renders the outputs, and no more of a built-in template than has changed: nothing while the model is the same, as it mostly is
- * at the comparison of every ten seconds, and else the services that differ. For one thread.
+ * Renders the outputs, and renders no more of a built-in template than has changed. An unchanged model, as at most of
+ * the comparisons every ten seconds, is not rendered at all; otherwise only the services that differ are. Not
+ * thread-safe.
  */
 final class LastRenderings {
     private final Renderer renderer;
     private final Map<Template, Last> last = new HashMap<>();
     private final Map<Template, Texts> texts = new HashMap<>();
 
-    /** Without the text, which the file has. */
+    /** The last rendering of a template. Its text is not kept, since the output file has it. */
     private record Last(TemplateModel model, String fingerprint, String structure) {}
 
     private record Texts(ServiceTexts whole, ServiceTexts structure) {}
@@ -53,10 +54,14 @@ final class LastRenderings {
         return new RenderedOutput(template, text, fingerprint, structure);
     }
 
-    /** Empty: a user's template leans on servers that the structure leaves out, so that every change counts as one of it. */
+    /**
+     * Returns the fingerprint of the output's structure. It is empty if a user's template needs the servers that the
+     * structure leaves out; then every change counts as structural.
+     */
     private Optional<String> structure(Template template, TemplateModel model, ServiceTexts kept) {
         try {
-            // No reload hangs on that of Traefik's file, only the history and an event: not worth a second rendering.
+            // No reload depends on the structure of Traefik's file, only the history and an event, so it is not worth a
+            // second rendering.
             String shape = Proxy.of(template) == Proxy.TRAEFIK && CandidateChecks.builtin(template)
                     ? Integer.toString(model.structure().hashCode())
                     : renderer.render(template.input(), model.structure(), kept);

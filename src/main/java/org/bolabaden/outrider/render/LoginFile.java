@@ -14,10 +14,10 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.secret.SecretFile;
 
 /**
- * What a file of {@code basic_auth} has. One that cannot be read has nobody, so that nobody gets in.
+ * The logins in a {@code basic_auth} file. A file that cannot be read has none, so that no client gets in.
  *
- * @param hashes of passwords, by user
- * @param faults what is wrong with it, without anything of its content
+ * @param hashes the password hashes, by user
+ * @param faults the file's problems, which quote nothing of its content
  */
 public record LoginFile(Map<String, String> hashes, List<String> faults) {
     static final LoginFile NOBODY = new LoginFile(Map.of(), List.of());
@@ -31,7 +31,7 @@ public record LoginFile(Map<String, String> hashes, List<String> faults) {
             Pattern.compile(BCRYPT + "|\\$(apr)?1\\$[./A-Za-z0-9]{1,8}\\$[./A-Za-z0-9]{22}|\\{SHA}[+/A-Za-z0-9]{27}=");
     private static final Pattern LOGIN = Pattern.compile("([\\p{L}\\p{N}._@+-]{1,128}):(\\S+)");
 
-    /** Those of these services, each read once, with the logins that this proxy can verify. */
+    /** Reads the login files of these services, each once, keeping the logins that this proxy can verify. */
     public static Map<Path, LoginFile> readAll(Collection<Service> services, Proxy proxy) {
         Map<Path, LoginFile> all = new TreeMap<>();
         services.forEach(service -> service.site()
@@ -41,7 +41,7 @@ public record LoginFile(Map<String, String> hashes, List<String> faults) {
         return all;
     }
 
-    /** What is wrong with them for the proxies of this node. */
+    /** Returns the problems that the services' login files have for the proxies of this node. */
     public static List<String> faultsOf(Collection<Service> services, NodeSettings settings) {
         return settings.templates().stream()
                 .filter(template -> template.input().matches("builtin:.*-http"))
@@ -67,7 +67,7 @@ public record LoginFile(Map<String, String> hashes, List<String> faults) {
         List<String> faults = new ArrayList<>();
         List<String> lines = text.lines().map(String::strip).toList();
         for (int at = 0; at < lines.size(); at++) {
-            // As it is copied from a Compose file.
+            // A line that was copied from a Compose file has its dollar signs doubled.
             Matcher login = LOGIN.matcher(lines.get(at).replace("$$", "$"));
             if (login.matches()
                     && (proxy == Proxy.HAPROXY ? OF_HAPROXY : OF_TRAEFIK)

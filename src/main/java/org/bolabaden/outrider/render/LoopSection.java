@@ -23,12 +23,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Qute's {@code {#for}} and {@code {#each}}, within a {@link RenderBudget}. Qute's own one reserves a list as long as the number
- * that it counts to, and keeps every round's nodes to the end.
+ * Qute's {@code {#for}} and {@code {#each}}, within a {@link RenderBudget}. Qute's own loop reserves a list as long as
+ * the number that it counts to, and keeps the nodes of every iteration to the end.
  *
- * @param kept what the last rendering made of each service; empty: nothing is kept
- * @param alias what an element is called
- * @param otherwise the block of {@code {#else}}; null: none
+ * @param kept each service's text from the last rendering; empty if nothing is kept
+ * @param alias the name of the loop's variable
+ * @param otherwise the block of {@code {#else}}; null if there is none
  */
 record LoopSection(
         RenderBudget budget,
@@ -39,7 +39,7 @@ record LoopSection(
         Origin origin)
         implements SectionHelper {
 
-    /** The section there, with what Qute has read of it. */
+    /** Creates the loop from the parameters that Qute has parsed. */
     static LoopSection of(RenderBudget budget, Optional<ServiceTexts> kept, SectionInitContext context) {
         return new LoopSection(
                 budget,
@@ -101,7 +101,7 @@ record LoopSection(
         };
     }
 
-    /** What the block sees in one round. */
+    /** The variables that the loop's block sees in one iteration. */
     private record Element(String alias, @Nullable Object value, int index, boolean hasNext) implements Mapper {
 
         @Override

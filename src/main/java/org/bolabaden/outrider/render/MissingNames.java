@@ -13,8 +13,8 @@ import org.bolabaden.outrider.registry.yaml.NearestName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the name that was last looked for in vain, and where: of the scopes, from the innermost to the outermost. Asked
- * after all other resolvers; it resolves nothing itself.
+ * Remembers the last name that a template's expression failed to resolve, and the scopes that were searched, from the
+ * innermost to the outermost. Qute asks it after all other resolvers; it resolves nothing itself.
  */
 final class MissingNames implements ValueResolver {
     private final List<@Nullable Object> bases = new ArrayList<>();
@@ -43,9 +43,9 @@ final class MissingNames implements ValueResolver {
     }
 
     /**
-     * What to say of the last one.
+     * Returns the error message for the last unresolved name.
      *
-     * @param expression in which it stands
+     * @param expression the expression in which the name stands
      */
     String words(String expression) {
         Object base = bases.isEmpty() ? null : bases.getLast();
@@ -61,7 +61,7 @@ final class MissingNames implements ValueResolver {
         return kind + " has no property `" + name + "`" + place + hint(kind + " has: ", TemplateTypeNames.names(base));
     }
 
-    /** What may begin an expression: the model's names, and those of the loops around. */
+    /** Returns the names that may begin an expression: the model's, and those of the enclosing loops. */
     private List<String> scope() {
         TreeSet<String> names = new TreeSet<>();
         for (Object base : bases) {

@@ -14,7 +14,7 @@ public final class MissingPrograms {
     private MissingPrograms() {}
 
     /**
-     * One line for each.
+     * Returns one line for each missing program.
      *
      * @param path the directories of programs, as in the variable {@code PATH}
      */
@@ -27,16 +27,19 @@ public final class MissingPrograms {
         return List.copyOf(lines);
     }
 
-    private static void look(String key, Template template, List<String> words, String path, List<String> lines) {
-        if (!words.isEmpty() && !isHere(words.getFirst(), path)) {
-            lines.add("the " + key + " program of " + template.output() + " is not on this machine: '" + program(words)
-                    + "'; install it or correct templates[]." + key);
+    private static void look(String key, Template template, List<String> command, String path, List<String> lines) {
+        if (!command.isEmpty() && !isHere(command.getFirst(), path)) {
+            lines.add("the " + key + " program of " + template.output() + " is not on this machine: '"
+                    + program(command) + "'; install it or correct templates[]." + key);
         }
     }
 
-    /** The program of a command as a message names it: who wrote it all into the first word may have a password in it. */
-    static String program(List<String> words) {
-        return words.getFirst().strip().replaceFirst("\\s.*", " …");
+    /**
+     * Returns a command's program for a message, cut at the first space: a user who wrote the whole command as one word
+     * may have a password in it.
+     */
+    static String program(List<String> command) {
+        return command.getFirst().strip().replaceFirst("\\s.*", " …");
     }
 
     private static boolean isHere(String program, String path) {

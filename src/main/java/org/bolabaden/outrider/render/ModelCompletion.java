@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
-/** Gives a model what its rendering takes over from the file that it replaces, and tells that file's author. */
+/**
+ * Completes a model with the parts that its rendering takes over from the file that it replaces, and recognises edits
+ * in the user's part of that file.
+ */
 record ModelCompletion(OutputStore store, CandidateChecks checking) {
     TemplateModel complete(Template template, TemplateModel model, boolean force) throws IOException {
         Optional<FileContent> disk = FileContent.read(template.output());
@@ -19,7 +22,10 @@ record ModelCompletion(OutputStore store, CandidateChecks checking) {
                         force));
     }
 
-    /** The record, knowing of an edit in the part of the file that is the user's: the file is ours all the same. */
+    /**
+     * Returns the record with an edit in the user's part of the file accepted, so that the file still counts as
+     * Outrider's.
+     */
     OutputRecord withUsersEdit(Template template, OutputRecord record, Optional<FileContent> disk) {
         if (disk.isEmpty() || !record.known() || record.wrote(disk.get())) {
             return record;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What is to be done about an output, by what was rendered, what the file has, and what we remember. Pure. */
+/** Decides what to do with an output, from the rendered text, the file's content and the output's record. Pure. */
 sealed interface OutputAction {
     /** The file is as rendered. */
     record Settled(RenderedOutput rendered, OutputRecord record) implements OutputAction {}
@@ -12,17 +12,17 @@ sealed interface OutputAction {
     /**
      * The file is to be replaced.
      *
-     * @param disk what it has now; empty: there is none
-     * @param origin who wrote that
+     * @param disk its present content; empty if there is no file
+     * @param origin who wrote that content
      */
     record Due(RenderedOutput rendered, OutputRecord record, Optional<FileContent> disk, Origin origin)
             implements OutputAction {}
 
     /**
-     * Somebody else's file is left alone.
+     * A file that Outrider did not write is left alone.
      *
-     * @param lost what it defines and the rendering lacks, when it was there before we first wrote it; empty: somebody
-     *     edited it after we wrote it
+     * @param lost the definitions that the rendering would lose, if the file was there before Outrider's first write;
+     *     empty if it was edited after Outrider wrote it
      */
     record Held(RenderedOutput rendered, OutputRecord record, FileContent disk, List<String> lost)
             implements OutputAction {
@@ -31,23 +31,23 @@ sealed interface OutputAction {
         }
     }
 
-    /** Who wrote what the file has. */
+    /** The author of the file's present content. */
     enum Origin {
         /** There is no file. */
         NOBODY,
-        /** We did. */
+        /** Outrider wrote the file. */
         US,
-        /** The file was there before we first wrote it. */
+        /** The file was there before Outrider first wrote it. */
         PREDECESSOR,
-        /** Somebody else, after us. */
+        /** A user or another program edited the file after Outrider wrote it. */
         EDITOR
     }
 
     /**
-     * Judges.
+     * Decides the action for one output.
      *
-     * @param force whether somebody else's work shall be replaced
-     * @param losses what a file defines and the rendering lacks
+     * @param force true to replace a file that Outrider did not write
+     * @param losses gives the definitions that a file has and the rendering lacks
      */
     static OutputAction of(
             RenderedOutput rendered,

@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** When something that failed is tried again: after 10 s, then twice as long each time, at most 5 minutes. */
+/**
+ * Decides when a failed step for an output is tried again: after 10 s, then after twice the last pause, at most 5
+ * minutes.
+ */
 final class OutputBackoff {
     private static final Duration FIRST = Duration.ofSeconds(10);
     private static final Duration LONGEST = Duration.ofMinutes(5);
@@ -16,17 +19,17 @@ final class OutputBackoff {
 
     private record Attempt(String what, Duration pause, Instant next) {}
 
-    /** Whether this very thing failed so recently that it is not worth another try. */
+    /** Returns true if this very attempt failed so recently that it is not worth another try. */
     boolean waits(Path output, String what, Instant now) {
         Attempt attempt = failed.get(output);
-        // A clock that was put back makes no pause longer.
+        // A clock that was set back must not make the pause longer.
         return attempt != null
                 && attempt.what().equals(what)
                 && now.isBefore(attempt.next())
                 && !attempt.next().isAfter(now.plus(attempt.pause()));
     }
 
-    /** Whether what failed last begins so. */
+    /** Returns true if the output's last failed attempt has a key that begins with {@code kind}. */
     boolean anyOf(Path output, String kind) {
         Attempt attempt = failed.get(output);
         return attempt != null && attempt.what().startsWith(kind);

@@ -8,24 +8,27 @@ public interface OutputCheck {
     /**
      * Judges all candidates of one proxy together, because one may refer to another.
      *
-     * @return what is wrong, one line for people each, with the output's place where one is known; empty: nothing
+     * @return one line for the user for each problem, with its place in the output if that is known; empty if all pass
      */
     List<String> problems(List<Candidate> candidates);
 
     /**
-     * What a file defines by name and the text that shall replace it does not, in the file's order and in words for people
-     * such as {@code frontend stats}. Of a file that we wrote (see {@link #isOurs}) only what must be by another hand.
+     * Returns the named definitions that a file has and its replacement lacks, in the file's order, such as
+     * {@code frontend stats}. For a file that Outrider wrote (see {@link #isOurs}), returns only those that a user must
+     * have added.
      */
     default List<String> lost(String before, String after) {
         return List.of();
     }
 
-    /** The model with what a rendering takes over from the machine and from the text that it replaces. */
+    /**
+     * Completes the model with the facts that a rendering takes from the machine and from the text that it replaces.
+     */
     default TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
         return model;
     }
 
-    /** Whether a file differs from what we wrote only in the part that is the user's. */
+    /** Returns true if a file differs from the text that Outrider wrote only in the user's part. */
     default boolean sameButForUsersPart(String written, String file) {
         return false;
     }

@@ -11,9 +11,10 @@ import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * Candidates beside their outputs, judged together, then put in their places; what is refused leaves no trace there.
+ * Writes candidates beside their outputs, checks them together, and moves them into place. A refused candidate leaves
+ * no file there.
  *
- * @param stopped whether this program is stopping: then no verdict counts
+ * @param stopped true when Outrider is stopping; then no check's result counts
  */
 record OutputCommit(
         CandidateChecks checking,
@@ -24,22 +25,31 @@ record OutputCommit(
         OutputBackoff retries,
         InstantSource clock,
         BooleanSupplier stopped) {
-    /** What a text that was refused is remembered by, so that another one, or another judge, is tried at once. */
+    /**
+     * Returns the backoff key of a refused text. Another text or another validate command has another key, and is tried
+     * at once.
+     */
     static String attempt(RenderedOutput rendered) {
         return "text " + rendered.fingerprint() + " " + rendered.template().validate();
     }
 
-    /** What a judge that hung is remembered by: it would hang over another text as well. */
+    /**
+     * Returns the backoff key of a validate command that hung. The key has no text in it, since the command would hang
+     * on any.
+     */
     static String hanging(Template template) {
         return "judge " + template.validate();
     }
 
-    /** Those of them, and of earlier rounds' that were late, whose files are now as rendered. */
+    /**
+     * Checks and writes the due outputs, and those whose validate command from an earlier round has finished. Returns
+     * the outputs that were written.
+     */
     List<WrittenOutput> commit(List<OutputAction.Due> due, List<Template> templates) {
         List<ValidateRun> resumed = trials.resumed();
         Map<OutputAction.Due, AtomicFile.Pending> fresh = prepare(due);
         List<AtomicFile.Pending> left = new ArrayList<>(fresh.values());
-        resumed.forEach(trial -> left.add(trial.file()));
+        resumed.forEach(run -> left.add(run.file()));
         try {
             Map<Template, List<String>> problems = checking.problems(candidates(resumed, fresh), standing(templates));
             if (stopped.getAsBoolean()) {
@@ -49,12 +59,12 @@ record OutputCommit(
             trials.await(all);
             all.addAll(resumed);
             List<WrittenOutput> written = new ArrayList<>();
-            for (ValidateRun trial : all) {
-                if (trial.verdict().isDone()) {
-                    finish(trial, problems.getOrDefault(trial.template(), List.of()), written);
+            for (ValidateRun run : all) {
+                if (run.verdict().isDone()) {
+                    finish(run, problems.getOrDefault(run.template(), List.of()), written);
                 } else {
-                    left.remove(trial.file());
-                    postpone(trial);
+                    left.remove(run.file());
+                    postpone(run);
                 }
             }
             return written;
@@ -75,7 +85,7 @@ record OutputCommit(
         return pending;
     }
 
-    /** What a proxy's check refuses is not worth the user's. */
+    /** Starts the user's validate commands, but only for the candidates that the proxy's own check has passed. */
     private List<ValidateRun> begin(
             Map<OutputAction.Due, AtomicFile.Pending> fresh, Map<Template, List<String>> problems) {
         List<ValidateRun> begun = new ArrayList<>();
@@ -90,47 +100,49 @@ record OutputCommit(
         return begun;
     }
 
-    private void finish(ValidateRun trial, List<String> problems, List<WrittenOutput> written) {
-        RenderedOutput rendered = trial.due().rendered();
+    private void finish(ValidateRun run, List<String> problems, List<WrittenOutput> written) {
+        RenderedOutput rendered = run.due().rendered();
         if (!problems.isEmpty()) {
             reject(rendered, problems, attempt(rendered));
             return;
         }
-        switch (trial.verdict().join()) {
-            case ValidateResult.Passed passed -> replace(trial, written);
+        switch (run.verdict().join()) {
+            case ValidateResult.Passed passed -> replace(run, written);
             case ValidateResult.Refused refused -> reject(rendered, refused.problems(), attempt(rendered));
-            case ValidateResult.Hung hung -> reject(rendered, hung.problems(), hanging(trial.template()));
+            case ValidateResult.Hung hung -> reject(rendered, hung.problems(), hanging(run.template()));
             case ValidateResult.Unknown stopping -> {}
         }
     }
 
-    private void replace(ValidateRun trial, List<WrittenOutput> written) {
+    private void replace(ValidateRun run, List<WrittenOutput> written) {
         try {
-            written.add(writing.commit(trial.due(), trial.file()));
+            written.add(writing.commit(run.due(), run.file()));
         } catch (IOException fault) {
-            notWritten(trial.due().rendered(), fault);
+            notWritten(run.due().rendered(), fault);
         }
     }
 
-    private void postpone(ValidateRun trial) {
-        trials.adjourn(trial);
-        String reason = trial.output() + ": its validate command ("
-                + trial.template().validate().getFirst()
+    private void postpone(ValidateRun run) {
+        trials.adjourn(run);
+        String reason = run.output() + ": its validate command ("
+                + run.template().validate().getFirst()
                 + ") still judges what was rendered, for at most "
                 + trials.limit().toSeconds()
                 + " s; the file stays as it is until then";
-        reports.finish(OutputResult.checking(trial.template(), reason), clock.instant());
+        reports.finish(OutputResult.checking(run.template(), reason), clock.instant());
     }
 
     private static List<Candidate> candidates(
             List<ValidateRun> resumed, Map<OutputAction.Due, AtomicFile.Pending> fresh) {
         List<Candidate> candidates = new ArrayList<>();
         fresh.forEach((next, file) -> candidates.add(ValidateRun.candidate(next, file)));
-        resumed.forEach(trial -> candidates.add(trial.candidate()));
+        resumed.forEach(run -> candidates.add(run.candidate()));
         return candidates;
     }
 
-    /** The files that are there now; one that cannot be read is no help to the others. */
+    /**
+     * Returns the present files of the built-in templates, as context for the checks. Unreadable files are left out.
+     */
     private static List<Candidate> standing(List<Template> templates) {
         List<Candidate> candidates = new ArrayList<>();
         for (Template template : templates) {
@@ -141,7 +153,7 @@ record OutputCommit(
                                     candidates.add(new Candidate(template, template.output(), content.text())));
                 }
             } catch (IOException toldAlready) {
-                // Its own round ended with that.
+                // The unreadable file was already reported for its own output.
             }
         }
         return candidates;

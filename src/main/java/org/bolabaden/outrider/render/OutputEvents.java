@@ -12,15 +12,15 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
-/** How every output stands, and what has been told of it: each distinct trouble once, and its end. */
+/** Keeps the status of every output and emits its events: each distinct problem once, and its end. */
 final class OutputEvents {
-    // A template may have a reason that is another one each time; then they are told anew after so many.
-    private static final int MOST_TOLD = 32;
+    // A template may fail with another reason each time, so the reported events are forgotten after this many.
+    private static final int MOST_REMEMBERED = 32;
 
     private final EventSink events;
     private final RenderMetrics metrics;
     private final Map<Path, OutputStatus> statuses = new HashMap<>();
-    private final Map<Path, Set<Event>> told = new HashMap<>();
+    private final Map<Path, Set<Event>> emitted = new HashMap<>();
     private final Map<Path, OutputStatus.State> troubles = new HashMap<>();
 
     OutputEvents(EventSink events, RenderMetrics metrics) {
@@ -37,7 +37,7 @@ final class OutputEvents {
         statuses.put(template.output(), new OutputStatus(template, finish.state(), finish.reason(), since));
         switch (finish.state()) {
             case LIVE -> {
-                told.remove(template.output());
+                emitted.remove(template.output());
                 Optional<OutputStatus.State> over = Optional.ofNullable(troubles.remove(template.output()));
                 finish.event()
                         .or(() -> over.map(trouble -> recovery(template, trouble)))
@@ -51,7 +51,7 @@ final class OutputEvents {
         }
     }
 
-    /** Of an output that was in trouble and is well without having been written: what had to change was elsewhere. */
+    /** Returns the event for an output that has recovered without being written, because the fix was elsewhere. */
     private static Event recovery(Template template, OutputStatus.State trouble) {
         String how =
                 switch (trouble) {
@@ -63,15 +63,15 @@ final class OutputEvents {
         return Event.info("output_recovered").reason(template.output() + ": " + how);
     }
 
-    /** Whether an output is in a trouble that was told, or was never yet seen to be well. */
+    /** Returns true if the output has a reported problem, or has no status yet. */
     boolean troubled(Template template) {
         return !statuses.containsKey(template.output()) || troubles.containsKey(template.output());
     }
 
-    /** Tells it, unless it was told since the output was last as it should be. */
+    /** Emits the event, unless it was already emitted since the output was last live. */
     void once(Path output, Event event) {
-        Set<Event> before = told.computeIfAbsent(output, none -> new HashSet<>());
-        if (before.size() >= MOST_TOLD) {
+        Set<Event> before = emitted.computeIfAbsent(output, none -> new HashSet<>());
+        if (before.size() >= MOST_REMEMBERED) {
             before.clear();
         }
         if (before.add(event)) {
@@ -79,23 +79,23 @@ final class OutputEvents {
         }
     }
 
-    /** Each says whose it is, so that what is told of it and its end belong together. */
+    /** Puts the output's path in front of the event's reason, so that a problem and its recovery can be matched. */
     private static Event named(Path output, Event event) {
         String reason = event.reason().orElse("");
         return reason.startsWith(output + ": ") ? event : event.reason(output + ": " + reason);
     }
 
-    /** How this output stood when it was last looked at. */
+    /** Returns the output's status from the last round. */
     Optional<OutputStatus> status(Template template) {
         return Optional.ofNullable(statuses.get(template.output()));
     }
 
-    /** All of them, in this order; those of other outputs are forgotten. */
+    /** Returns the statuses of these templates' outputs in order, and forgets all other outputs. */
     List<OutputStatus> statuses(List<Template> templates) {
         Set<Path> outputs = new HashSet<>();
         templates.forEach(template -> outputs.add(template.output()));
         statuses.keySet().retainAll(outputs);
-        told.keySet().retainAll(outputs);
+        emitted.keySet().retainAll(outputs);
         troubles.keySet().retainAll(outputs);
         return templates.stream().flatMap(template -> status(template).stream()).toList();
     }

@@ -9,16 +9,18 @@ import java.util.Optional;
 import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.observe.Event;
 
-/** Puts texts in their outputs' places, and back. What somebody else wrote is kept in the history first. */
+/**
+ * Replaces output files, and undoes a replacement. Content that Outrider did not write is saved in the history first.
+ */
 record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource clock) {
     AtomicFile.Pending prepare(RenderedOutput next) throws IOException {
         return AtomicFile.prepare(next.output(), FileContent.of(next.text()).bytes());
     }
 
-    /** Replaces the output. When it cannot, the old file is untouched. */
+    /** Replaces the output. If that fails, the old file is untouched. */
     WrittenOutput commit(OutputAction.Due due, AtomicFile.Pending pending) throws IOException {
         Path output = due.rendered().output();
-        // Checks take a while, and what an operator saved meanwhile is not ours to overwrite.
+        // The checks take a while, and an edit that an operator saved meanwhile must not be overwritten.
         if (!FileContent.areSame(FileContent.read(output), due.disk())) {
             throw new FileSystemException(
                     output.toString(), null, "it was changed by somebody else while the new text was checked");
@@ -62,11 +64,11 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
                             .reason(output + ": was edited by somebody else and is overwritten as asked; the edit is "
                                     + where));
         }
-        // Its proxy may have read what somebody else wrote.
+        // The proxy may have loaded the foreign content, so it is no longer known what the proxy runs.
         return record.live(Optional.empty());
     }
 
-    /** Leaves somebody else's edit alone, but keeps a copy. */
+    /** Leaves a foreign edit of the output alone, but saves a copy in the history. */
     void hold(OutputAction.Held held) {
         Path output = held.rendered().output();
         OutputRecord kept = store.keep(held.record(), output, held.disk()).live(Optional.empty());
@@ -76,8 +78,8 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
     }
 
     /**
-     * Puts back what the proxy runs with: what was there before this round, or what it has last proven to have, where
-     * that was never reloaded.
+     * Puts back the content that the proxy runs: the file from before this round or, if that was never reloaded, the
+     * last content that the proxy was proven to have.
      */
     void undo(WrittenOutput written) throws IOException {
         Path output = written.rendered().output();
@@ -108,7 +110,10 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
                                         || entry.fingerprint().equals(mark))));
     }
 
-    /** Puts our last good content back where the file is missing; empty: it is there, or nothing is kept. */
+    /**
+     * Puts Outrider's last good content back if the output file is missing, and returns the copy's path; empty if the
+     * file exists or nothing is kept.
+     */
     Optional<Path> restore(Path output) throws IOException {
         if (Files.exists(output)) {
             return Optional.empty();

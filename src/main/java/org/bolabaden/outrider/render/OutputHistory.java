@@ -11,17 +11,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Which contents of an output are kept: the last {@value #MOST} distinct structures of ours and distinct contents of
- * others. Pure; the files are {@link OutputStore}'s business.
+ * Decides which contents of an output are kept: the last {@value #MOST} that are distinct, counting Outrider's by
+ * structure and foreign ones by content. Pure; {@link OutputStore} handles the files.
  *
  * @param entries the oldest first
- * @param added the one that now has the content
- * @param fresh whether its file is to be written: false when the content was there already
+ * @param added the entry that now has the content
+ * @param fresh true if its file has to be written, false if the content was there already
  */
 record OutputHistory(List<HistoryEntry> entries, HistoryEntry added, boolean fresh) {
     static final int MOST = 10;
 
-    // Colons would need quoting in a shell.
+    // The time in a file's name has no colons, which would need quoting in a shell.
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -30,9 +30,9 @@ record OutputHistory(List<HistoryEntry> entries, HistoryEntry added, boolean fre
     }
 
     /**
-     * With a content of ours: a change of states alone takes the newest entry's place.
+     * Adds a content that Outrider wrote. If only server states have changed, it replaces the newest entry.
      *
-     * @param extension of the file, with its dot
+     * @param extension the file's extension, with its dot
      */
     static OutputHistory ours(
             List<HistoryEntry> entries, String fingerprint, String structure, Instant at, String extension) {
@@ -47,7 +47,7 @@ record OutputHistory(List<HistoryEntry> entries, HistoryEntry added, boolean fre
         return with(entries, others, fingerprint, Optional.of(structure), at, extension);
     }
 
-    /** With a content that somebody else wrote, kept once. */
+    /** Adds a content that Outrider did not write, unless it is kept already. */
     static OutputHistory foreign(List<HistoryEntry> entries, String fingerprint, Instant at, String extension) {
         return entries.stream()
                 .filter(entry -> !entry.ours() && entry.fingerprint().equals(fingerprint))
@@ -74,7 +74,10 @@ record OutputHistory(List<HistoryEntry> entries, HistoryEntry added, boolean fre
         return new OutputHistory(entries, added, true);
     }
 
-    /** Not our newest: that one is put back when the file is lost. */
+    /**
+     * Returns the oldest entry that may be dropped. Outrider's newest entry is never dropped, since it is put back when
+     * the file is lost.
+     */
     private static HistoryEntry oldestToSpare(List<HistoryEntry> entries) {
         Optional<HistoryEntry> lastGood = newest(entries, HistoryEntry::ours);
         return lastGood.equals(Optional.of(entries.getFirst())) ? entries.get(1) : entries.getFirst();

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What we remember of an output. What is written is noted before it is written, so that a crash in between does not make
- * our own file look like somebody else's.
+ * The facts that Outrider remembers about an output. A write is recorded before it happens, so that a crash in between
+ * does not make Outrider's own file look foreign.
  *
- * @param written fingerprint of what we wrote last; empty: we know of nothing
- * @param writing fingerprint of what we are about to write
- * @param structure the structure of what we wrote last
- * @param live what the proxy has proven to have: a structure for HAProxy, a fingerprint for others; empty: not known
- * @param at when we wrote last
- * @param history what is kept, the oldest first
+ * @param written the fingerprint of the last content that Outrider wrote; empty if none is known
+ * @param writing the fingerprint of the content that is about to be written
+ * @param structure the structure of the last content that Outrider wrote
+ * @param live what the proxy is proven to have: a structure for HAProxy, a fingerprint for others; empty if unknown
+ * @param at when Outrider last wrote the file
+ * @param history the kept contents, the oldest first
  */
 record OutputRecord(
         Optional<String> written,
@@ -29,7 +29,7 @@ record OutputRecord(
         history = List.copyOf(history);
     }
 
-    /** Whether we ever wrote this output, as far as we remember. */
+    /** Returns true if Outrider remembers having written this output. */
     boolean known() {
         return written.isPresent() || writing.isPresent();
     }
@@ -39,14 +39,20 @@ record OutputRecord(
         return written.equals(fingerprint) || writing.equals(fingerprint);
     }
 
-    /** Whether this is ours, and not what the proxy has proven to have: a reload was cut short, or has never come. */
+    /**
+     * Returns true if Outrider wrote this content and the proxy is proven to have another: a reload was cut short or
+     * never came.
+     */
     boolean unproven(FileContent content) {
         Optional<String> fingerprint = Optional.of(content.fingerprint());
         boolean proven = live.equals(fingerprint) || (written.equals(fingerprint) && live.equals(structure));
         return live.isPresent() && wrote(content) && !proven;
     }
 
-    /** What is known once the file was seen: a writing that was cut off by a crash did take place. */
+    /**
+     * Returns the record after the file was read. If the file has the announced content, a write that a crash cut off
+     * did take place.
+     */
     OutputRecord seen(FileContent file) {
         Optional<String> fingerprint = Optional.of(file.fingerprint());
         return writing.equals(fingerprint) && !written.equals(fingerprint)
@@ -58,7 +64,10 @@ record OutputRecord(
         return new OutputRecord(written, Optional.of(next.fingerprint()), structure, live, at, history);
     }
 
-    /** Its user wrote into the part that is his. */
+    /**
+     * Returns the record after the user has edited the user's part of the file, which then counts as Outrider's
+     * content.
+     */
     OutputRecord edited(FileContent file) {
         return new OutputRecord(written, Optional.of(file.fingerprint()), structure, live, at, history);
     }
@@ -68,7 +77,7 @@ record OutputRecord(
                 Optional.of(next.fingerprint()), Optional.empty(), Optional.of(next.structure()), live, now, history);
     }
 
-    /** An entry of the history is in the file again. */
+    /** Returns the record after an entry of the history was put back into the file. */
     OutputRecord putBack(HistoryEntry entry, Instant now) {
         return new OutputRecord(
                 Optional.of(entry.fingerprint()), Optional.empty(), entry.structure(), live, now, history);

@@ -5,13 +5,12 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * How a round ended for one output.
+ * The result of a round for one output.
  *
- * @param template which
- * @param state what it is now
- * @param reason why, one line; empty: nothing is to be said
- * @param result for the metrics
- * @param event what to tell; empty: only a recovery is worth telling
+ * @param state the output's new state
+ * @param reason one line that explains the state; empty if none is needed
+ * @param result the result for the metrics
+ * @param event the event to emit; if empty, only a recovery is reported
  */
 record OutputResult(
         Template template,
@@ -20,12 +19,12 @@ record OutputResult(
         RenderMetrics.Result result,
         Optional<Event> event) {
 
-    /** Nothing is wrong, and nothing is worth telling. */
+    /** Returns the result for an output that is live and needs no event. */
     static OutputResult live(Template template, RenderMetrics.Result result) {
         return new OutputResult(template, OutputStatus.State.LIVE, Optional.empty(), result, Optional.empty());
     }
 
-    /** Nothing is wrong, and something changed that operators want to know. */
+    /** Returns the result for an output that is live, with an event about its change. */
     static OutputResult live(Template template, Event event) {
         return new OutputResult(
                 template, OutputStatus.State.LIVE, Optional.empty(), RenderMetrics.Result.SUCCESS, Optional.of(event));
@@ -35,7 +34,7 @@ record OutputResult(
         return of(template, OutputStatus.State.PENDING, reason, result, Event.warn("output_pending"));
     }
 
-    /** Nothing is wrong as yet. */
+    /** Returns the result for an output whose validate command is still running. */
     static OutputResult checking(Template template, String reason) {
         return new OutputResult(
                 template,

@@ -18,12 +18,15 @@ import org.bolabaden.outrider.secret.SecretFile;
 final class OutputSecrets {
     // The start of a matcher whose value may be a key that passes a login.
     private static final Pattern ASKS_FOR_VALUE = Pattern.compile("\\b(Header|Query)(Regexp)?\\(`[A-Za-z0-9_-]+`,");
-    // The key is known to the running sidecar alone, so lint goes by the header that carries it.
+    // Only the running sidecar knows the hop's key, so lint looks for the header that carries it.
     private static final List<String> OF_HOP = List.of("X-Outrider-To:", "req.fhdr(x-outrider-to)");
 
     private OutputSecrets() {}
 
-    /** A warning with the remedy; empty if the file is missing, closed, or has no secret. The text is only asked for if it is open. */
+    /**
+     * Returns a warning with the remedy; empty if the file is missing, is not readable by all, or has no secret. The
+     * text is requested only if all users can read the file.
+     */
     static Optional<String> exposure(Path output, TemplateModel model, Supplier<String> text) {
         List<String> kinds = SecretFile.isExposed(output) ? kindsIn(text.get(), model) : List.of();
         Path directory = output.toAbsolutePath().getParent();
@@ -63,7 +66,7 @@ final class OutputSecrets {
                 .toList();
     }
 
-    /** The rules that may repeat a label's. */
+    /** Returns the rendered rules that may repeat a label's rule, and so its secret values. */
     private static Stream<String> rules(TemplateModel model) {
         return Stream.of(
                         model.edgeRouters().stream().map(EdgeRouter::rule),

@@ -23,12 +23,12 @@ import org.bolabaden.outrider.registry.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the proxies' files as the latest plan wants them, from one thread of its own, which may wait for disks, commands
+ * Keeps the proxies' files in line with the latest plan, from one thread of its own, which may wait for disks, commands
  * and reloads. Level-triggered: only the latest plan counts, and files are compared every few seconds even when nothing
- * changed. {@link RenderSchedule} says when.
+ * changed. {@link RenderSchedule} decides when.
  */
 public final class OutputStage implements Stage, CauseSource {
-    // Users' commands have half a minute each, and so has the proof of a reload.
+    // A round may be long: each of the user's commands has half a minute, and so has the proof of a reload.
     private static final Duration LONGEST_ROUND = Duration.ofMinutes(5);
     private static final Duration FOR_THE_ROUND = Duration.ofSeconds(3);
     private static final Duration WITHOUT_COMMANDS = Duration.ofSeconds(1);
@@ -41,10 +41,10 @@ public final class OutputStage implements Stage, CauseSource {
     private final Object lock = new Object();
     private volatile List<OutputStatus> statuses = List.of();
 
-    // Of its thread.
+    // Only the stage's thread uses this field.
     private List<String> loginFaults = List.of();
 
-    // Guarded by the lock.
+    // The fields below are guarded by the lock.
     private @Nullable Wanted wanted;
     private RenderSchedule pace =
             new RenderSchedule(System.nanoTime(), RenderSchedule.NEVER, RenderSchedule.NEVER, false, true);
@@ -52,11 +52,11 @@ public final class OutputStage implements Stage, CauseSource {
     private List<CompletableFuture<List<OutputStatus>>> waiting = new ArrayList<>();
 
     /**
-     * What the files shall be made of.
+     * The inputs from which the files are rendered.
      *
-     * @param registryVersion of the registry that the plan is for
+     * @param registryVersion the version of the registry that the plan is for
      * @param undecided whether a backend waits for its first check
-     * @param awaitsNodes whether it is not known yet what some other node serves
+     * @param awaitsNodes true if the routes of some other node are not known yet
      */
     public record Wanted(
             NodeSettings settings, String registryVersion, Plan plan, boolean undecided, boolean awaitsNodes) {
@@ -72,10 +72,11 @@ public final class OutputStage implements Stage, CauseSource {
     private record Round(Wanted wanted, boolean forced, List<CompletableFuture<List<OutputStatus>>> waiting) {}
 
     /**
-     * A stage; {@link #start()} begins the work.
+     * Creates the stage; {@link #start()} begins the work.
      *
-     * @param delivered is told the number of a plan, on the stage's thread, once its files are live or known not to be
-     * @param traefik the one beside us, which has routers from elsewhere
+     * @param delivered is called with a plan's number, on the stage's thread, once its files are live or known not to
+     *     be
+     * @param traefik the Traefik on this node, which also has routers from other sources
      */
     public OutputStage(Outputs outputs, EventSink events, LongConsumer delivered, TraefikBeside traefik) {
         this.traefik = traefik;
@@ -91,7 +92,7 @@ public final class OutputStage implements Stage, CauseSource {
         worker.start();
     }
 
-    /** Wants this from now on. Never blocks. */
+    /** Sets the inputs for the next rendering. Never blocks. */
     public void submit(Wanted next) {
         locked(() -> {
             long now = System.nanoTime();
@@ -101,15 +102,15 @@ public final class OutputStage implements Stage, CauseSource {
         });
     }
 
-    /** A template was edited, or something else that no plan tells: compares at once. Never blocks. */
+    /** Asks for a round at once, after a change that no plan shows, such as an edited template. Never blocks. */
     public void look() {
         locked(() -> pace = pace.at(System.nanoTime()));
     }
 
     /**
-     * Compares at once, and tells how it ended.
+     * Runs a round at once, and returns the outputs' statuses after it.
      *
-     * @param force overwrite what someone else edited
+     * @param force true to overwrite files that a user has edited
      */
     public CompletionStage<List<OutputStatus>> now(boolean force) {
         CompletableFuture<List<OutputStatus>> done = new CompletableFuture<>();
@@ -134,12 +135,15 @@ public final class OutputStage implements Stage, CauseSource {
                 .flatMap(input -> Stream.concat(Stream.of(Path.of(input)), outputs.included(input).stream()));
     }
 
-    /** How each output stands. */
+    /** Returns the status of each output. */
     public List<OutputStatus> statuses() {
         return statuses.stream().map(this::noted).toList();
     }
 
-    /** Traefik's file may be live and lack what somebody expects in it. */
+    /**
+     * Adds the router planner's notes to the status of Traefik's file, which may be live and still lack routers that
+     * the user expects.
+     */
     private OutputStatus noted(OutputStatus status) {
         List<String> notes = traefik.notes();
         boolean builtin = status.template().input().startsWith(Renderer.BUILTIN);
@@ -175,7 +179,7 @@ public final class OutputStage implements Stage, CauseSource {
         return Duration.ZERO;
     }
 
-    private void tellOfLogins(Wanted now) {
+    private void reportLoginFaults(Wanted now) {
         List<String> faults = LoginFile.faultsOf(
                 now.plan().services().values().stream()
                         .map(ServicePlan::service)
@@ -189,7 +193,7 @@ public final class OutputStage implements Stage, CauseSource {
 
     private void render(Round round) {
         try {
-            tellOfLogins(round.wanted());
+            reportLoginFaults(round.wanted());
             statuses = outputs.apply(
                     round.wanted().settings().templates(),
                     TemplateModelBuilder.of(
@@ -208,21 +212,21 @@ public final class OutputStage implements Stage, CauseSource {
         }
     }
 
-    /** A bug; the next round comes, and what is written stays. */
+    /** Reports a bug in a round. The written files stay, and the next round runs as usual. */
     private void onFault(Throwable fault) {
         String at = outputs.inProgress().map(output -> output + ": ").orElse("");
         events.emit(Event.error("outputs_fault").reason(at + fault));
     }
 
     /**
-     * Stops after the round at work, if that ends soon; else the users' commands are ended, and a reload that was on its
-     * way counts as unproven. The files stay as they are.
+     * Stops after the running round, if that ends soon. Otherwise the user's commands are killed, and a reload in
+     * progress counts as unproven. The files stay as they are.
      */
     @Override
     public void close() {
         worker.stop(FOR_THE_ROUND);
         outputs.close();
-        // Never interrupted: it could then not put back what a proxy refuses.
+        // The thread is never interrupted, because it could then not put back a file that a proxy refuses.
         worker.stop(WITHOUT_COMMANDS);
     }
 

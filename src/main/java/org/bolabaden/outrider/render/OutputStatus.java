@@ -6,31 +6,34 @@ import org.bolabaden.outrider.observe.Worded;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * How an output stands.
+ * The status of an output.
  *
- * @param template which
- * @param state in a word
- * @param reason why, and what to do, one line; empty: nothing is to be said
+ * @param reason one line with the cause of the state and the remedy; empty if none is needed
  * @param since when this state began
  */
 public record OutputStatus(Template template, State state, Optional<String> reason, Instant since) {
-    /** Returns true if it has failed because the disk or the directory refused the file. */
+    /** Returns true if the output has failed because the disk or the directory refused the file. */
     public boolean isUnwritable() {
         return state == State.FAILED
                 && reason.filter(why -> why.contains(ErrorText.NOT_WRITTEN)).isPresent();
     }
 
-    /** What an operator wants to know of an output. */
+    /** The state of an output, as the operator sees it. */
     public enum State implements Worded {
         /** The file is as rendered, and its proxy has it, or will have it when it starts. */
         LIVE,
-        /** The file is as rendered, but its proxy runs with an older one, or without it, until somebody sees to that. */
+        /**
+         * The file is as rendered, but its proxy runs with an older one, or without it, until the operator reloads it.
+         */
         PENDING,
-        /** The user's command still judges what was rendered; the old file stays until it has. */
+        /** The user's validate command is still checking the rendered text; the old file stays until it ends. */
         CHECKING,
-        /** Somebody else edited the file, or it was there before us and has what the rendering lacks; it is left alone. */
+        /**
+         * The file is left alone: a user edited it, or it was there before Outrider and has definitions that the
+         * rendering lacks.
+         */
         HELD,
-        /** What was rendered is wrong, by its template or by a check; the old file stays. */
+        /** The template failed or a check refused the rendered text, so the old file stays. */
         REJECTED,
         /** The file could not be written, or its proxy refused it and the old one was put back. */
         FAILED

@@ -21,10 +21,10 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 
 /**
- * What is kept of the outputs on disk, in {@code state_dir/outputs}: for each a directory with {@code record.json}, the
- * history as plain files ({@code 0007-2026-11-22T21-00-00Z.cfg}) and what was refused last ({@code rejected.cfg}).
+ * Keeps the outputs' state in {@code state_dir/outputs}. Each output has a directory with {@code record.json}, its
+ * history as plain files ({@code 0007-2026-11-22T21-00-00Z.cfg}) and the last refused text ({@code rejected.cfg}).
  *
- * <p>A disk that refuses is reported once and costs nothing but this memory: the record of this process is used then.
+ * <p>A failing disk is reported once and loses only this state: the process then uses the record in its memory.
  */
 public final class OutputStore {
     private final Path directory;
@@ -36,9 +36,9 @@ public final class OutputStore {
     private boolean savedInRound;
 
     /**
-     * Nothing is read or written yet.
+     * Creates the store without touching the disk.
      *
-     * @param directory made when it is first needed
+     * @param directory is created when it is first needed
      */
     public OutputStore(Path directory, EventSink events, InstantSource clock) {
         this.directory = directory;
@@ -53,7 +53,7 @@ public final class OutputStore {
                 .toList();
     }
 
-    /** The kept contents themselves, the newest first, as far as they can be read. */
+    /** Returns the texts in an output's history, the newest first, as far as they can be read. */
     List<String> texts(Path output) {
         List<String> texts = new ArrayList<>();
         for (Path file : history(output)) {
@@ -66,7 +66,7 @@ public final class OutputStore {
         return texts;
     }
 
-    /** What is remembered of an output. */
+    /** Returns the record of an output. */
     OutputRecord record(Path output) {
         OutputRecord mine = unsaved.get(output);
         if (mine != null) {
@@ -83,13 +83,13 @@ public final class OutputStore {
         }
     }
 
-    /** Whether what is remembered is for other users' eyes, so that nothing is known here. */
+    /** Returns true if this user may not read the output's record, so that nothing is known about the output. */
     boolean isClosed(Path output) {
         Path record = home(output).resolve("record.json");
         return !Files.isReadable(record) && !Files.notExists(record);
     }
 
-    /** Remembers this. */
+    /** Saves an output's record. If the disk refuses, the record is kept in memory. */
     void save(Path output, OutputRecord record) {
         Path home = home(output);
         try {
@@ -104,7 +104,10 @@ public final class OutputStore {
         }
     }
 
-    /** An old record would make the next process take our own file for somebody else's edit; none, for one to adopt. */
+    /**
+     * Deletes an outdated record. With it the next process would take Outrider's own file for a foreign edit; without a
+     * record it adopts the file.
+     */
     private void forget(Path outdated) {
         try {
             Files.deleteIfExists(outdated);
@@ -113,7 +116,7 @@ public final class OutputStore {
         }
     }
 
-    /** The record with what we wrote in its history; to be saved by the caller. */
+    /** Adds a text that Outrider wrote to the output's history. The caller must save the returned record. */
     OutputRecord keep(OutputRecord record, RenderedOutput ours) {
         FileContent content = FileContent.of(ours.text());
         return keep(
@@ -128,7 +131,7 @@ public final class OutputStore {
                         extension(ours.output())));
     }
 
-    /** The record with what somebody else wrote in its history; to be saved by the caller. */
+    /** Adds a content that Outrider did not write to the output's history. The caller must save the returned record. */
     OutputRecord keep(OutputRecord record, Path output, FileContent foreign) {
         OutputHistory next =
                 OutputHistory.foreign(record.history(), foreign.fingerprint(), clock.instant(), extension(output));
@@ -156,14 +159,14 @@ public final class OutputStore {
         }
     }
 
-    /** Where the copy of a content is that somebody else wrote; empty: none could be kept. */
+    /** Returns the path of a content's copy in the history; empty if none could be kept. */
     Optional<Path> copy(Path output, OutputRecord record, FileContent content) {
         return OutputHistory.newest(
                         record.history(), entry -> entry.fingerprint().equals(content.fingerprint()))
                 .map(entry -> home(output).resolve(entry.file()));
     }
 
-    /** The newest kept content of that kind that can still be read, as it was kept. */
+    /** Returns the newest matching entry of the history whose file is still readable and unchanged. */
     Optional<Kept> newest(Path output, OutputRecord record, Predicate<HistoryEntry> which) {
         for (HistoryEntry entry : record.history().reversed()) {
             if (which.test(entry)) {
@@ -181,10 +184,13 @@ public final class OutputStore {
         return Optional.empty();
     }
 
-    /** A kept content. */
+    /** An entry of the history with its content. */
     record Kept(HistoryEntry entry, FileContent content) {}
 
-    /** Keeps what was refused for the operator to look at, instead of the one before; empty: it could not be kept. */
+    /**
+     * Saves a refused text for the operator to look at, in place of the previous one. Returns its path; empty if it
+     * could not be saved.
+     */
     Optional<Path> reject(RenderedOutput refusedText) {
         Path file = rejected(refusedText.output());
         try {
@@ -197,7 +203,7 @@ public final class OutputStore {
         }
     }
 
-    /** Nothing is refused any more. */
+    /** Deletes the saved refused text of an output that is accepted again. */
     void accept(Path output) {
         try {
             Files.deleteIfExists(rejected(output));
@@ -206,13 +212,16 @@ public final class OutputStore {
         }
     }
 
-    /** Does this while no other process of Outrider writes the same outputs; waits for one that does. */
+    /**
+     * Runs the round under a lock, so that no other Outrider process writes the same outputs. Waits for a process that
+     * holds the lock.
+     */
     <T> T withLock(Supplier<T> round) {
         Optional<FileChannel> lock = lock();
         savedInRound = false;
         refusedInRound = lock.isEmpty();
         try {
-            // What the disk refused in an earlier round.
+            // Records that the disk refused in an earlier round are saved again.
             Map.copyOf(unsaved).forEach(this::save);
             return round.get();
         } finally {
@@ -228,7 +237,10 @@ public final class OutputStore {
         }
     }
 
-    /** Empty: there is no way to lock here; then the rounds of two processes may fail, and are tried again. */
+    /**
+     * Takes the lock; empty if locking is not possible here. The rounds of two processes may then fail, and are tried
+     * again.
+     */
     private Optional<FileChannel> lock() {
         try {
             DurableDirectory.makePrivate(directory);

@@ -22,11 +22,13 @@ import org.bolabaden.outrider.process.Commands;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * The proxies' files as one transaction: rendered, compared, checked, written whole, made live, or left as they were with
- * an event that says why. Level-triggered: each round compares anew, and a round that finds all as it should be writes
- * nothing. Blocks while the proxies' checks and reloads run, and for a moment while the users' own judges do; what these
- * take longer for is left to the round after their verdict. One round at a time. The thread of a round is not to be
- * interrupted: it could then not put back what a proxy refuses.
+ * Updates the proxies' files as one transaction: each is rendered, compared, checked, written whole and made live, or
+ * left as it was with an event that says why. Level-triggered: each round compares anew, and writes nothing if all is
+ * as it should be.
+ *
+ * <p>A round blocks while the proxies' checks and reloads run, and for a moment while the user's validate commands do.
+ * An output whose command takes longer is left to the round after the command's end. Only one round runs at a time. Its
+ * thread must not be interrupted, because it could then not put back a file that a proxy refuses.
  */
 public final class Outputs implements AutoCloseable {
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
@@ -38,12 +40,12 @@ public final class Outputs implements AutoCloseable {
     private final OutputBackoff retries = new OutputBackoff();
     private final OutputEvents reports;
     private final CandidateChecks checking;
-    private final List<CauseSource> noting;
-    private volatile List<Template> inHand = List.of();
+    private final List<CauseSource> causeSources;
+    private volatile List<Template> current = List.of();
     private final ModelCompletion completing;
     private final DryRun previewing;
     private final Commands commands;
-    private final ValidateCommands trials;
+    private final ValidateCommands validations;
     private final OutputFileWriter writing;
     private final OutputCommit committing;
     private final ProxyReload reloading;
@@ -51,20 +53,23 @@ public final class Outputs implements AutoCloseable {
     private final ExposedOutputs exposed;
     private volatile Runnable lateVerdict = () -> {};
 
-    /** What is done about files that somebody else edited. */
+    /** How a round treats files that a user has edited. */
     public enum Mode {
-        /** They are left alone, and it is said so. */
+        /** Edited files are left alone and reported. */
         NORMAL,
-        /** They are overwritten, their content kept in the history; what failed lately is tried again. */
+        /**
+         * Edited files are overwritten, and their content is kept in the history. Recent failures are tried again at
+         * once.
+         */
         FORCE
     }
 
     /**
-     * With the usual clock and limits.
+     * Creates the outputs with the system's clock and the usual time limit.
      *
-     * @param checks by the proxy that reads the outputs; one without is judged by the user's commands alone
-     * @param reloads by the proxy; one without is reloaded by the user's command
-     * @param commands what runs the users' commands, and is closed with the outputs
+     * @param checks the check for each proxy; an output without one is checked by the user's command alone
+     * @param reloads the reload for each proxy; a proxy without one is reloaded by the user's command
+     * @param commands runs the user's commands, and is closed with the outputs
      */
     public Outputs(
             Renderer renderer,
@@ -78,9 +83,9 @@ public final class Outputs implements AutoCloseable {
     }
 
     /**
-     * As the other one.
+     * Creates the outputs with the given clock and time limit.
      *
-     * @param limit after which the user's commands are killed
+     * @param limit the time after which the user's commands are killed
      */
     Outputs(
             Renderer renderer,
@@ -100,26 +105,26 @@ public final class Outputs implements AutoCloseable {
         this.exposed = new ExposedOutputs(events);
         this.commands = commands;
         this.checking = new CandidateChecks(checks);
-        this.noting = checks.values().stream()
+        this.causeSources = checks.values().stream()
                 .flatMap(check -> check instanceof CauseSource source ? Stream.of(source) : Stream.empty())
                 .toList();
         ValidateCommand validation = new ValidateCommand(commands, limit);
         this.completing = new ModelCompletion(store, checking);
         this.previewing = new DryRun(renderer, store, completing, checking, validation);
-        this.trials = new ValidateCommands(validation, () -> lateVerdict.run());
+        this.validations = new ValidateCommands(validation, () -> lateVerdict.run());
         this.writing = new OutputFileWriter(store, reports, clock);
         this.committing =
-                new OutputCommit(checking, trials, writing, store, reports, retries, clock, commands::stopped);
+                new OutputCommit(checking, validations, writing, store, reports, retries, clock, commands::stopped);
         this.reloading =
                 new ProxyReload(reloads, new CommandReload(commands, limit), writing, store, reports, retries, clock);
     }
 
     /**
-     * Makes the outputs what the models say.
+     * Runs one round, which brings the outputs in line with the models.
      *
-     * @param templates all of this node's, in their order
-     * @param models what each is filled in with
-     * @return how each output stands, in the same order
+     * @param templates all templates of this node, in their order
+     * @param models gives the model for each template
+     * @return the status of each output, in the same order
      */
     public synchronized List<OutputStatus> apply(
             List<Template> templates, Function<Template, TemplateModel> models, Mode mode) {
@@ -130,61 +135,64 @@ public final class Outputs implements AutoCloseable {
         List<WrittenOutput> standing = new ArrayList<>();
         List<OutputAction.Due> due = new ArrayList<>();
         Map<Template, TemplateModel> used = new HashMap<>();
-        trials.retain(templates);
+        validations.retain(templates);
         renderings.retain(templates);
         for (Template template : templates) {
-            inHand = List.of(template);
-            if (trials.pending(template)) {
+            current = List.of(template);
+            if (validations.pending(template)) {
                 continue;
             }
-            look(template, used.computeIfAbsent(template, models), mode).ifPresent(outlook -> {
-                switch (outlook) {
+            decide(template, used.computeIfAbsent(template, models), mode).ifPresent(action -> {
+                switch (action) {
                     case OutputAction.Settled settled -> standing.add(settled(settled));
                     case OutputAction.Due next -> due.add(next);
                     case OutputAction.Held held -> hold(held);
                 }
             });
         }
-        inHand = due.stream().map(next -> next.rendered().template()).toList();
+        current = due.stream().map(next -> next.rendered().template()).toList();
         standing.addAll(committing.commit(due, templates));
-        inHand = standing.stream()
+        current = standing.stream()
                 .filter(WrittenOutput::needsReload)
                 .map(WrittenOutput::template)
                 .toList();
         reloading.reload(standing, templates);
         standing.forEach(written -> exposed.look(written.rendered(), used.computeIfAbsent(written.template(), models)));
         for (Template template : templates) {
-            inHand = List.of(template);
+            current = List.of(template);
             restore(template);
         }
-        inHand = List.of();
+        current = List.of();
         retries.retain(templates.stream().map(Template::output).collect(Collectors.toSet()));
         return reports.statuses(templates);
     }
 
-    /** The files that a template included when it was last rendered, and those that it did not find. Any thread. */
+    /** The files that a template included when it was last rendered, and those that it did not find. Thread-safe. */
     public Set<Path> included(String input) {
         return renderer.included(input);
     }
 
     /**
-     * The templates at work and their outputs, {@code TEMPLATE for OUTPUT, …}: when a round breaks off, whose fault it may
-     * be. Empty: none in particular. Any thread.
+     * Returns the templates that the round is working on, as {@code TEMPLATE for OUTPUT, …}, to name the suspects when
+     * a round breaks off. It is empty if there are none in particular. Thread-safe.
      */
     public Optional<String> inProgress() {
-        List<String> names = inHand.stream()
+        List<String> names = current.stream()
                 .map(template -> template.input() + " for " + template.output())
                 .toList();
         return names.isEmpty() ? Optional.empty() : Optional.of(ErrorText.listed(names));
     }
 
-    /** What would be written, and what stands against it; changes nothing. */
+    /** Returns the texts that a round would write, with their problems. It changes nothing. */
     public List<Preview> preview(List<Template> templates, Function<Template, TemplateModel> models) {
         return previewing.preview(templates, models);
     }
 
-    /** Empty: it is done with, because of a mistake or because it failed a moment ago. */
-    private Optional<OutputAction> look(Template template, TemplateModel model, Mode mode) {
+    /**
+     * Renders a template and decides what to do with its output. It is empty if the rendering has failed, or the same
+     * attempt failed a moment ago.
+     */
+    private Optional<OutputAction> decide(Template template, TemplateModel model, Mode mode) {
         Path output = template.output();
         if (mode == Mode.NORMAL && runsAway(template, model)) {
             return Optional.empty();
@@ -195,14 +203,14 @@ public final class Outputs implements AutoCloseable {
             OutputRecord record = completing.withUsersEdit(template, known, file);
             TemplateModel whole = completing.complete(template, model, mode == Mode.FORCE);
             RenderedOutput rendered = renderings.of(template, whole, record, file);
-            OutputAction outlook =
+            OutputAction action =
                     OutputAction.of(rendered, record, file, mode == Mode.FORCE, disk -> checking.lost(rendered, disk));
-            if (!record.equals(known) && outlook instanceof OutputAction.Settled) {
-                // Nobody has checked yet what the user wrote.
-                outlook = new OutputAction.Due(rendered, record, file, OutputAction.Origin.US);
+            if (!record.equals(known) && action instanceof OutputAction.Settled) {
+                // The user's edit has not been checked yet, so the file goes through the checks.
+                action = new OutputAction.Due(rendered, record, file, OutputAction.Origin.US);
             }
-            boolean tooSoon = outlook instanceof OutputAction.Due && mode == Mode.NORMAL && waits(rendered);
-            return tooSoon ? Optional.empty() : Optional.of(outlook);
+            boolean tooSoon = action instanceof OutputAction.Due && mode == Mode.NORMAL && waits(rendered);
+            return tooSoon ? Optional.empty() : Optional.of(action);
         } catch (TemplateException mistake) {
             if (mistake.runaway()) {
                 retries.failed(output, rendering(template, model), clock.instant());
@@ -215,7 +223,10 @@ public final class Outputs implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Rendering takes it seconds each time, in which all others wait; nothing but an edit would make it any better. */
+    /**
+     * Returns true if the template exceeded its limits a moment ago. Each try would hold up all other outputs for
+     * seconds, and only an edit can help.
+     */
     private boolean runsAway(Template template, TemplateModel model) {
         return retries.anyOf(template.output(), RENDERING)
                 && retries.waits(template.output(), rendering(template, model), clock.instant());
@@ -237,7 +248,7 @@ public final class Outputs implements AutoCloseable {
         boolean remembered = before.written().equals(Optional.of(rendered.fingerprint()))
                 && before.writing().isEmpty();
         OutputRecord after = remembered ? before : before.wrote(rendered, clock.instant());
-        // Before we knew of it the file was as it is now, so that its proxy has read it.
+        // A file that was already right before Outrider had a record of it counts as loaded by its proxy.
         return new WrittenOutput(
                 rendered,
                 before,
@@ -251,7 +262,10 @@ public final class Outputs implements AutoCloseable {
         finish(OutputResult.held(held));
     }
 
-    /** A proxy that starts without its file serves nothing; ours from before is better than none. */
+    /**
+     * Restores a missing output whose new text was refused. A proxy that starts without its file serves nothing, so the
+     * last good text is better than none.
+     */
     private void restore(Template template) {
         boolean refused = reports.status(template)
                 .map(status ->
@@ -272,23 +286,29 @@ public final class Outputs implements AutoCloseable {
         }
     }
 
-    /** Has this run, on any thread, when a judge that a round did not wait for has judged: it is time for another round. */
+    /**
+     * Sets the action that starts another round. It runs, on any thread, when a validate command ends that a round did
+     * not wait for.
+     */
     public void onValidated(Runnable round) {
         lateVerdict = round;
     }
 
     /**
-     * Waits for the judges that the last round did not wait for, at most as long as they may take.
+     * Waits for the validate commands that the last round did not wait for, at most for their time limit.
      *
-     * @return whether there were any: then another round takes their verdicts up
+     * @return true if there were any; another round then takes up their results
      */
     public synchronized boolean awaitValidation() {
-        boolean any = trials.anyPending();
-        trials.awaitAll();
+        boolean any = validations.anyPending();
+        validations.awaitAll();
         return any;
     }
 
-    /** Ends the users' commands at work, with all they have started. What a reload was for stays, known as unproven. */
+    /**
+     * Kills the user's running commands and all processes that they started. A file whose reload is cut short stays,
+     * and counts as unproven.
+     */
     @Override
     public void close() {
         commands.close();
@@ -298,8 +318,10 @@ public final class Outputs implements AutoCloseable {
         reports.finish(finish, clock.instant());
     }
 
-    /** What the proxies' checks had to leave out of the files. Any thread may ask. */
+    /** Returns the causes for which the proxies' checks had to leave something out of the files. Thread-safe. */
     List<Cause> causes(Instant now) {
-        return noting.stream().flatMap(source -> source.causes(now).stream()).toList();
+        return causeSources.stream()
+                .flatMap(source -> source.causes(now).stream())
+                .toList();
     }
 }

@@ -5,18 +5,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Some of a service's servers.
+ * A pool of a service's servers.
  *
- * @param name {@code local}, {@code peers}, {@code primary}, or {@code all} where visitors stay with their server
- * @param up whether one of them may serve
- * @param servers those that may serve; when none may, all that have a share by the registry; when none has, all of them,
- *     so that no pool is ever empty. But a primary's has the primary alone, and nobody while there is none
- * @param apart whether each server shall have a service of its own in Traefik, so that its requests are counted apart
+ * @param name {@code local}, {@code peers}, {@code primary}, or {@code all} if visitors stay with their server
+ * @param up whether one of its servers may serve
+ * @param servers the servers that may serve. If none may, all that have a weight in the registry, and if none has, all
+ *     servers, so that the pool is never empty. Only the pool {@code primary} is empty while there is no primary
+ * @param apart whether each server gets a service of its own in Traefik, so that its requests are counted separately
  */
 @RegisterForReflection
 public record PoolModel(String name, boolean up, List<ServerModel> servers, boolean apart) implements ModelPart {
     static final String ALL = "all";
-    // Traefik knows no server that is only for those who have its cookie.
+    // In a sticky pool a local server's weight is multiplied by this, since Traefik has no backup server that still
+    // serves the clients with its cookie.
     private static final int LOCAL_FIRST = 100_000;
 
     public PoolModel {
@@ -31,17 +32,17 @@ public record PoolModel(String name, boolean up, List<ServerModel> servers, bool
         return new PoolModel(name, up, servers, servers.size() > 1);
     }
 
-    /** Some of the servers, divided into Traefik's load balancers. */
+    /** Divides the given servers into Traefik's load balancers. */
     public List<List<ServerModel>> balancers(List<ServerModel> some) {
         return apart ? some.stream().map(List::of).toList() : List.of(some);
     }
 
-    /** Those that are reached at host and port. */
+    /** The pool's servers that are reached at host and port. */
     public List<ServerModel> direct() {
         return servers.stream().filter(server -> server.url().isEmpty()).toList();
     }
 
-    /** Those that are reached by a URL, through their node's own edge. */
+    /** The pool's servers that are reached by a URL, through their node's own edge. */
     public List<ServerModel> edges() {
         return servers.stream().filter(server -> !server.url().isEmpty()).toList();
     }
@@ -51,13 +52,13 @@ public record PoolModel(String name, boolean up, List<ServerModel> servers, bool
                 name, up, Stream.concat(servers.stream(), others.stream()).toList());
     }
 
-    /** The share of one of them: by the plan, or by the registry while it may not serve. */
+    /** A server's weight in this pool: from the plan, or from the registry while the server may not serve. */
     public int share(ServerModel server) {
         int share = server.weight() > 0 ? server.weight() : server.fullWeight();
         return name.equals(ALL) && server.local() && server.up() ? share * LOCAL_FIRST : share;
     }
 
-    /** The share of some of them together. */
+    /** The sum of the given servers' weights in this pool. */
     public int total(List<ServerModel> some) {
         return some.stream().mapToInt(this::share).sum();
     }

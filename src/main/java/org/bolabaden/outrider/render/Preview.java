@@ -5,13 +5,12 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * What an output would be, were it written now.
+ * The text that an output would get if it were written now.
  *
- * @param template which
- * @param text what was rendered; empty: the template has a mistake, told in {@code problems}
- * @param problems what stands against writing it, one line each; empty: nothing
- * @param current what the file has now; empty: there is no such file
- * @param held why the file would be left alone, with the remedy; empty: it is ours to write
+ * @param text the rendered text; empty if the template has a mistake, which {@code problems} names
+ * @param problems the reasons not to write it, one line each
+ * @param current the file's present text; empty if there is no such file
+ * @param held why the file would be left alone, with the remedy; empty if Outrider may write it
  */
 public record Preview(
         Template template,
@@ -23,12 +22,14 @@ public record Preview(
         problems = List.copyOf(problems);
     }
 
-    /** A warning if everybody can read the file, and it has secrets now or is about to. */
+    /** Returns a warning if all users can read the file, and it has secrets now or is about to. */
     public Optional<String> exposure(TemplateModel model) {
         return OutputSecrets.exposure(template.output(), model, () -> current.orElse("") + text.orElse(""));
     }
 
-    /** What would change in the file, as {@code diff -u} prints it; empty: nothing, or nothing was rendered. */
+    /**
+     * Returns the change to the file as {@code diff -u} prints it; empty if nothing changes or nothing was rendered.
+     */
     public String diff() {
         return text.map(next -> Diffs.unified(
                         current.orElse(""), next, template.output().toString()))

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What an output had before this rendering.
+ * The state of an output before this rendering.
  *
  * @param input the template, a file or {@code builtin:…}
- * @param output where it is
- * @param file its text now; empty: there is no such file
- * @param kept the texts that are kept of it, the newest first; read when asked for
- * @param force whether decisions of earlier renderings are to be made anew
+ * @param output the output's path
+ * @param file its present text; empty if there is no such file
+ * @param kept the texts in its history, the newest first; they are read on demand
+ * @param force whether the decisions of earlier renderings are made anew
  */
 public record PreviousOutput(
         String input, Path output, Optional<String> file, Supplier<List<String>> kept, boolean force) {}

@@ -10,12 +10,13 @@ public enum Proxy {
     HAPROXY,
     /** Traefik's file provider: checked by schema and references, live when Traefik sees the file. */
     TRAEFIK,
-    /** Any other: checked and reloaded by the user's commands alone. */
+    /** Any other program: its file is checked and reloaded by the user's commands alone. */
     OTHER;
 
     /**
-     * The reader of a template's output: by name for those built in; for the user's own, a {@code .cfg} file is
-     * HAProxy's, and a YAML file below a directory whose name has {@code traefik} in it is Traefik's.
+     * Finds the program that reads a template's output. A built-in template's name says it. Among the user's templates,
+     * a {@code .cfg} file is HAProxy's, and a YAML file below a directory with {@code traefik} in its name is
+     * Traefik's.
      */
     public static Proxy of(Template template) {
         if (template.input().startsWith(Renderer.BUILTIN)) {

@@ -13,8 +13,9 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * Makes what was written live: each reload once a round, however many files it is for. What a proxy refuses is put back;
- * what it has is remembered. A file that its proxy turns out not to run is told as such in each round, until it does.
+ * Makes the written files live, with one run of each reload in a round, however many files it covers. A file that a
+ * proxy refuses is put back, and a file that it loads is recorded. A file that its proxy turns out not to run has that
+ * status in each round, until the proxy runs it.
  */
 record ProxyReload(
         Map<Proxy, Reload> reloads,
@@ -30,7 +31,7 @@ record ProxyReload(
         reloads = Map.copyOf(reloads);
     }
 
-    /** What a reload that failed is remembered by, so that only another structure is tried at once. */
+    /** Returns the backoff key of a failed reload, so that only another structure is tried at once. */
     static String attempt(RenderedOutput rendered) {
         return "reload " + rendered.mark();
     }
@@ -40,9 +41,9 @@ record ProxyReload(
     }
 
     /**
-     * Ends the round for these outputs.
+     * Reloads the proxies of these outputs, and sets each output's status for the round.
      *
-     * @param templates all of the node's
+     * @param templates all templates of this node
      */
     void reload(List<WrittenOutput> outputs, List<Template> templates) {
         Map<List<String>, List<WrittenOutput>> groups = new LinkedHashMap<>();
@@ -60,7 +61,10 @@ record ProxyReload(
         groups.forEach((command, group) -> reload(group, command.equals(haproxys) ? forHaproxy : Optional.empty()));
     }
 
-    /** All files for the HAProxy beside us are read at once, so that one file's command is for all that have none. */
+    /**
+     * Finds the template whose command reloads HAProxy. HAProxy reads all its files at once, so that command also
+     * serves the files without one.
+     */
     private static Optional<Template> withHaproxysCommand(List<Template> templates) {
         return templates.stream()
                 .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
@@ -102,7 +106,10 @@ record ProxyReload(
                 && !retries.waits(output.rendered().output(), pending(output.rendered()), clock.instant());
     }
 
-    /** By HAProxy's own way if one of them is HAProxy's, for that one proves the result. */
+    /**
+     * Runs the reload for a group of files. HAProxy's reload is chosen if the group has a file for HAProxy, because it
+     * proves its result.
+     */
     private Reload.Outcome run(List<WrittenOutput> group, Optional<Template> forHaproxy) {
         Template chosen = forHaproxy.orElseGet(() -> group.stream()
                 .map(WrittenOutput::template)
@@ -150,7 +157,10 @@ record ProxyReload(
         return reload.missing(output.rendered().text());
     }
 
-    /** Reloading again would change nothing: whoever starts the proxy says which files it reads. */
+    /**
+     * Reports a file that the running HAProxy does not read. Another reload would not help, since HAProxy's command
+     * line names its files.
+     */
     private void notRun(WrittenOutput output, List<String> missing) {
         Path path = output.rendered().output();
         int more = missing.size() - MOST_NAMED;
@@ -171,7 +181,7 @@ record ProxyReload(
     private void failed(WrittenOutput output, String reason) {
         RenderedOutput rendered = output.rendered();
         Optional<Path> copy = store.reject(rendered);
-        // One that needed no reload is not to blame: it may be written alone.
+        // A file that needed no reload is not to blame for the failure, so it may be written alone.
         String what = output.needsReload() ? attempt(rendered) : OutputCommit.attempt(rendered);
         retries.failed(rendered.output(), what, clock.instant());
         String undone;

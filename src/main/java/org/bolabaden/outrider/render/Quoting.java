@@ -1,16 +1,19 @@
 package org.bolabaden.outrider.render;
 
-/** How a text of any content becomes one word of a proxy's configuration, whatever it holds. */
+/** Quotes any text so that it is a single word in a proxy's configuration. */
 public final class Quoting {
     private Quoting() {}
 
-    /** One argument in haproxy.cfg: in single quotes nothing is expanded, and a line ends nowhere. */
+    /**
+     * Quotes one argument for haproxy.cfg. In single quotes HAProxy expands nothing; control characters, which could
+     * end the line, are refused.
+     */
     public static String haproxy(String text) {
         StringBuilder quoted = new StringBuilder("'");
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == '\'') {
-                // Out of the quotes, an escaped one, into them again.
+                // A single quote is written by closing the quotes, escaping it, and opening them again.
                 quoted.append("'\\''");
             } else if (c < ' ' || c == 0x7f) {
                 throw new IllegalArgumentException("a control character cannot stand in haproxy.cfg");
@@ -22,9 +25,9 @@ public final class Quoting {
     }
 
     /**
-     * One scalar in a YAML file, in double quotes and ASCII. Braces are escaped too: Traefik runs its files through Go's
-     * templates first, which would take two of them for a command. Characters beyond 16 bits are one escape each, because
-     * Go's YAML refuses surrogates.
+     * Quotes one scalar for a YAML file, in double quotes and ASCII. Braces are escaped too: Traefik runs its files
+     * through Go's templates first, which would take two of them for a command. Characters beyond 16 bits are one
+     * escape each, because Go's YAML refuses surrogates.
      */
     public static String yaml(String text) {
         StringBuilder quoted = new StringBuilder("\"");
@@ -42,7 +45,10 @@ public final class Quoting {
         return quoted.append('"').toString();
     }
 
-    /** A host name or a path of services.yaml as an expression for itself, which Go and HAProxy read alike. */
+    /**
+     * Escapes a host name or a path of services.yaml as a regular expression that matches only itself, in Go and in
+     * HAProxy.
+     */
     static String regex(String text) {
         return text.replace(".", "[.]").replace("+", "[+]");
     }

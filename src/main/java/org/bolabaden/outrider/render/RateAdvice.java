@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 public final class RateAdvice {
     private RateAdvice() {}
 
-    /** One line for each, of the model of {@code builtin:traefik-http}. */
+    /** Returns one line for each finding in the model of {@code builtin:traefik-http}. */
     public static List<String> of(TemplateModel model) {
         return model.http().stream()
                 .filter(service ->

@@ -8,18 +8,20 @@ import org.bolabaden.outrider.registry.HostPattern;
 import org.bolabaden.outrider.registry.Service;
 
 /**
- * The routers of a service with a rate limit, in two layers. Traefik makes a middleware anew for each router, so three routers would allow
- * three times the rate. Here one parent counts all requests, and its children tell them apart. Traefik 3.6.2 and later have such children.
+ * The routers of a service with a rate limit, in two layers. Traefik makes a middleware anew for each router, so three
+ * routers would allow three times the rate. Here one parent counts all requests, and its children tell them apart.
+ * Traefik 3.6.2 and later have such children.
  *
- * @param parents they have no service, and their middlewares end with the limit
- * @param children they have the remaining middlewares
- * @param directRule the rule of the child for the service's {@code directHost}; empty: the parents do not take that host
+ * @param parents the routers at the entry points, which have no service and whose middlewares end with the limit
+ * @param children the routers behind them, with the remaining middlewares
+ * @param directRule the rule of the child for the service's {@code directHost}; empty: the parents do not take that
+ *     host
  * @param directMiddlewares the remaining middlewares of that child
  */
 @RegisterForReflection
 public record RateLayer(
         List<ServiceRouter> parents, List<ServiceRouter> children, String directRule, List<String> directMiddlewares) {
-    // It does nothing, and marks a router as Outrider's.
+    // This middleware does nothing, and marks a router as Outrider's.
     private static final String MARK = ":once";
 
     /**
@@ -29,7 +31,7 @@ public record RateLayer(
      * @param directHost empty if the service has no router for it
      */
     static Optional<RateLayer> of(
-            Service service, List<ServiceRouter> own, TraefikRouters.OfService standing, String directHost) {
+            Service service, List<ServiceRouter> own, TraefikRouters.OfService planned, String directHost) {
         if (own.isEmpty() || service.site().access().rate().isEmpty()) {
             return Optional.empty();
         }
@@ -40,10 +42,10 @@ public record RateLayer(
         List<String> rest = first.middlewares().stream().skip(limit).toList();
         List<ServiceRouter> children = new ServiceRouter(
                         service.name() + ":counted", "HostRegexp(`^.*`)", 1, rest, false, true)
-                .byRequest(service, standing)
+                .byRequest(service, planned)
                 .toList();
-        // At the priority of patterns, another service's pattern could take that host. By HostRegexp, so that it stays
-        // out of the certificate.
+        // The direct host is left out at the priority of patterns, where another service's pattern could take it. It is
+        // matched by HostRegexp, so that it stays out of the certificate.
         String direct = directHost.isEmpty() || first.rank() <= ServiceRouter.OF_PATTERNS
                 ? ""
                 : TraefikRules.like(new HostPattern(directHost));

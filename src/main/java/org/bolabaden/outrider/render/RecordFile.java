@@ -20,9 +20,9 @@ final class RecordFile {
     private RecordFile() {}
 
     /**
-     * Reads it.
+     * Reads an output's record.
      *
-     * @throws IOException when there is none, or it is not one
+     * @throws IOException when the file is missing or holds no record
      */
     static OutputRecord read(Path file) throws IOException {
         JsonNode root = JsonFile.read(file);
@@ -47,7 +47,7 @@ final class RecordFile {
         }
     }
 
-    /** The history of a record that is lost, by the files that there are; whose they are is not known any more. */
+    /** Rebuilds the history of a lost record from the files in its directory. Their authors are no longer known. */
     static List<HistoryEntry> historyWithout(Path home) {
         List<HistoryEntry> entries = new ArrayList<>();
         try (Stream<Path> files = Files.list(home)) {

@@ -5,15 +5,16 @@ import java.util.List;
 import org.bolabaden.outrider.registry.Site;
 
 /**
- * One entry of {@code redirects}, as both edges do it: the query goes along, and so does the rest of the path behind a host or a star.
+ * One entry of {@code redirects}, as both proxies apply it. The query is kept, and so is the rest of the path after a
+ * host or a star.
  *
- * @param host whose visitors are sent on; empty: those of any
- * @param path that is asked for, without a slash at the end if all below it is meant
- * @param below whether that is so
+ * @param host the host whose visitors are redirected; empty for any host
+ * @param path the requested path, without a slash at the end if everything below it is meant
+ * @param below true if everything below the path is meant
  * @param to a URL, or a path of the same host
  */
 record Redirect(String host, String path, boolean below, String to) {
-    /** Hosts first, then the longest path. */
+    /** Returns a site's redirects in the order in which they apply: hosts first, then the longest path. */
     static List<Redirect> of(Site site) {
         return site.changes().redirects().entrySet().stream()
                 .map(entry -> of(entry.getKey(), entry.getValue()))

@@ -8,28 +8,28 @@ import org.bolabaden.outrider.registry.NodeSettings.Template;
 /** Makes a proxy read its files anew, and proves that it did. Blocks for at most a time limit of its own. */
 @FunctionalInterface
 public interface Reload {
-    /** How it ended. */
+    /** The outcome of a reload. */
     sealed interface Outcome {
         /**
-         * What was written is live.
+         * The written file is live.
          *
-         * @param took from the request to the proof
-         * @param doubt what is not proven of it, one line; empty: all is. The proxy runs with the file in either case, so that
-         *     putting the old one back would be the lie
+         * @param took the time from the request to the proof
+         * @param doubt one line on the part that is not proven; empty if all is. The proxy runs with the file in either
+         *     case, so the old file must not be put back
          */
         record Live(Duration took, Optional<String> doubt) implements Outcome {
-            /** All is proven. */
+            /** Creates the outcome of a reload that is fully proven. */
             public Live(Duration took) {
                 this(took, Optional.empty());
             }
         }
 
         /**
-         * Nothing was reloaded, and nothing is wrong: there is no way to, or the proxy does not run and will read the
-         * file when it starts.
+         * Nothing was reloaded, and nothing has failed: no reload is configured, or the proxy does not run and will
+         * read the file when it starts.
          *
-         * @param reason which of them, one line
-         * @param runs whether the proxy runs, and so goes on with what it had until somebody reloads it
+         * @param reason one line that says which
+         * @param runs true if the proxy runs, and so keeps its old configuration until the operator reloads it
          */
         record Idle(String reason, boolean runs) implements Outcome {
             /** The proxy does not run; it reads the file when it starts. */
@@ -39,24 +39,27 @@ public interface Reload {
         }
 
         /**
-         * The proxy goes on with what it had.
+         * The reload failed, and the proxy keeps its old configuration.
          *
-         * @param reason who failed and how, one line: the proxy refused it, a command ended badly, nobody answered
+         * @param reason one line on the failure: the proxy refused the file, a command failed, or the proxy did not
+         *     answer
          */
         record Failed(String reason) implements Outcome {}
 
-        /** This program is stopping before the end was known: the proxy may have what was written, or not. */
+        /** Outrider is stopping before the reload's result was known, so the proxy may or may not have the new file. */
         record Cut() implements Outcome {}
     }
 
-    /** Reloads the reader of this template's output. */
+    /** Reloads the proxy that reads this template's output. */
     Outcome reload(Template template);
 
     /**
-     * What a file defines and its running proxy lacks, as only one that was started without this file does.
+     * Returns the definitions that a file has and its running proxy lacks, which happens only if the proxy was started
+     * without this file.
      *
-     * @param text what the file has
-     * @return names for people, such as {@code backend redis-main}; empty: nothing, or nobody can tell
+     * @param text the file's text
+     * @return names for the user, such as {@code backend redis-main}; empty if nothing is missing or the proxy cannot
+     *     be asked
      */
     default List<String> missing(String text) {
         return List.of();

@@ -11,15 +11,15 @@ import java.util.function.Supplier;
 import org.bolabaden.outrider.process.ThreadTime;
 
 /**
- * What one rendering has taken of its {@link RenderLimits}.
+ * Tracks how much of its {@link RenderLimits} one rendering has used.
  *
- * <p>Qute cannot be stopped from outside: it evaluates on the caller's thread, where its timeout does not count, and keeps
- * a node for every piece of text until all is evaluated, so that a consumer that counts comes too late. Therefore those
- * sections that can multiply work (loops, inclusions, evaluated texts) ask here at every step, and make text of their nodes
- * at once.
+ * <p>Qute cannot be stopped from outside. It evaluates on the caller's thread, where its timeout does not apply. It
+ * also keeps a node for every piece of text until all is evaluated, so a counting consumer comes too late. Therefore
+ * the sections that can multiply work (loops, includes, evaluated texts) call the budget at every step, and turn their
+ * nodes into text at once.
  */
 final class RenderBudget {
-    // Each level takes some frames of the stack, of which a template must not run out.
+    // Includes are limited in depth, because each level takes stack frames and a template must not overflow the stack.
     private static final int DEEPEST = 32;
 
     private final RenderLimits limits;
@@ -33,12 +33,13 @@ final class RenderBudget {
         this.nextLook = System.nanoTime() + limits.time().toNanos();
     }
 
-    /** One more step at this place. */
+    /** Counts one step of the rendering, and throws if its time is used up. */
     void step(Origin at) {
         if (System.nanoTime() - nextLook < 0) {
             return;
         }
-        // The clock is cheap to ask, and never behind the thread's own time.
+        // The wall clock is cheap to read and never behind the thread's CPU time, so it decides when CPU time is read
+        // next.
         long left = limits.time().toNanos() - (ThreadTime.nanos() - start);
         nextLook = System.nanoTime() + left;
         if (left <= 0) {
@@ -47,7 +48,7 @@ final class RenderBudget {
         }
     }
 
-    /** A section that holds another template: its text. */
+    /** Evaluates a section that contains another template, and returns its text. */
     ResultNode nested(Origin at, Supplier<CompletionStage<ResultNode>> section) {
         step(at);
         if (depth == DEEPEST) {
@@ -64,12 +65,12 @@ final class RenderBudget {
         }
     }
 
-    /** A text that begins at this place and counts in addition to all that was begun before. */
+    /** Begins a text at this place, whose size is added to that of the texts that were begun before. */
     RenderedText text(Origin at) {
         return new RenderedText(this, at, held);
     }
 
-    /** All of the text, which takes the place of all that was counted before. */
+    /** Begins the whole output's text, whose size replaces all that was counted before. */
     RenderedText whole(Origin at) {
         return new RenderedText(this, at, 0);
     }
@@ -82,7 +83,7 @@ final class RenderBudget {
         held = bytes;
     }
 
-    /** The result of a section of ours, or its failure: not all callers in Qute catch what is thrown. */
+    /** Returns a section's result or failure as a completed stage, because not all callers in Qute catch exceptions. */
     static CompletionStage<ResultNode> stage(Supplier<ResultNode> section) {
         try {
             return CompletedStage.of(section.get());
@@ -92,8 +93,8 @@ final class RenderBudget {
     }
 
     /**
-     * The result of what Qute evaluates, which is there already: no expression of ours is asynchronous. Some of its sections
-     * lose what is thrown in them, and would be waited for forever.
+     * Returns the result of a stage that Qute has evaluated. It must be complete, since no expression of Outrider's is
+     * asynchronous. Waiting could hang, because some of Qute's sections lose exceptions.
      */
     static <T> T now(CompletionStage<T> stage) {
         CompletableFuture<T> future = stage.toCompletableFuture();

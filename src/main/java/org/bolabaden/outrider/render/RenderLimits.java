@@ -3,14 +3,17 @@ package org.bolabaden.outrider.render;
 import java.time.Duration;
 
 /**
- * What one rendering may take. A runaway loop in a user's template shall cost its own output, not the process: the native
- * executable has a heap of 320 MiB, which a text is held in about twice.
+ * The limits of one rendering. A runaway loop in a user's template must fail only its own output, not the process: the
+ * native executable has a heap of 320 MiB, and holds a text about twice.
  *
- * @param bytes of the rendered text in UTF-8
- * @param time of a processor, from the first expression to the last
+ * @param bytes the largest size of the rendered text in UTF-8
+ * @param time the most processor time, from the first expression to the last
  */
 record RenderLimits(long bytes, Duration time) {
-    /** 16 MiB, room for more than 100,000 lines of servers; 10 s, in which the event and the other outputs can still wait. */
+    /**
+     * The usual limits. 16 MiB have room for more than 100,000 server lines, and the error event and the other outputs
+     * can still wait for 10 s.
+     */
     static final RenderLimits DEFAULT = new RenderLimits(16 << 20, Duration.ofSeconds(10));
 
     /** The size in words: {@code 16 MiB}. */

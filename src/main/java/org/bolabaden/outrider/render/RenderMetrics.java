@@ -5,23 +5,23 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.bolabaden.outrider.observe.Worded;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
-/** What became of each template, for Prometheus: {@code outrider_render_total{template,result}}. */
+/** Counts the results of rendering each template, for Prometheus: {@code outrider_render_total{template,result}}. */
 public final class RenderMetrics {
     private final MeterRegistry registry;
 
-    /** What a round came to for one template. */
+    /** The result of a round for one template. */
     enum Result implements Worded {
         /** The output was written. */
         SUCCESS,
-        /** The template, a check, the disk or the reload refused it. */
+        /** The template failed, or a check, the disk or the reload refused the output. */
         FAILURE,
-        /** Somebody else's edit was left alone. */
+        /** A user's edit of the output was left alone. */
         HELD,
-        /** There was nothing to write. */
+        /** The output was already as rendered. */
         UNCHANGED
     }
 
-    /** Registers the meters as templates come. */
+    /** Creates the metrics. A template's counter is registered when it is first counted. */
     public RenderMetrics(MeterRegistry registry) {
         this.registry = registry;
     }

@@ -3,52 +3,63 @@ package org.bolabaden.outrider.render;
 import java.time.Duration;
 
 /**
- * When files are rendered next. A change of the registry or the settings is rendered at once, and so is one of a primary: a
- * proxy that starts from the file must not offer an earlier one. Verdicts are collected, so that a mass failure is one
- * rewrite and a flapping backend cannot make the proxies reread a file all the time; and without any change everything is
- * compared again, since files change behind our back. Pure.
+ * Decides when the files are rendered next. A change of the registry or the settings is rendered at once. So is a
+ * change of a primary, because a proxy that starts from the file must not offer an earlier one. Verdicts are collected,
+ * so that a mass failure is one rewrite and a flapping backend cannot make the proxies reread a file all the time.
+ * Without any change everything is still compared regularly, since other programs may change the files. Pure.
  *
- * @param lastRun when files were rendered last
- * @param configuredAt when the oldest change of registry, settings or a primary that is not rendered yet came; 0: none
- * @param verdictAt when the oldest change of a verdict that is not rendered yet came; 0: none
- * @param undecided whether a backend waits for its first check: files rendered now would take it for dead
- * @param first whether nothing was rendered since the start, so that what the files have is the last truth
- * @param awaitsNodes whether nobody knows yet what some other node serves: files rendered now would take it from visitors
+ * @param lastRun when the files were last rendered
+ * @param configuredAt when the oldest unrendered change of the registry, the settings or a primary came; 0 if there is
+ *     none
+ * @param verdictAt when the oldest unrendered change of a verdict came; 0 if there is none
+ * @param undecided true if a backend waits for its first check, so that files rendered now would take it for dead
+ * @param first true if nothing was rendered since the start, so that the files still hold the last known state
+ * @param awaitsNodes true if the routes of some other node are not known yet, so that files rendered now would lack
+ *     them
  */
 public record RenderSchedule(
         long lastRun, long configuredAt, long verdictAt, boolean undecided, boolean first, boolean awaitsNodes) {
-    /** No such time. */
+    /** The time value that means that no change is waiting. */
     public static final long NEVER = 0;
 
-    /** A first check takes some milliseconds, and at most its timeout when the backend hangs. */
+    /**
+     * How long a rendering waits for first checks. A first check takes some milliseconds, and at most its timeout when
+     * the backend hangs.
+     */
     static final Duration FOR_FIRST_CHECKS = Duration.ofMillis(300);
 
-    /** The first checks of many backends take a whole interval. Until they are through, the files keep all who served. */
+    /**
+     * How long the first rendering waits for first checks, which take a whole interval for many backends. Until then
+     * the files keep all backends that served.
+     */
     static final Duration FOR_FIRST_CHECKS_AT_START = Duration.ofSeconds(30);
 
-    /** They may be starting too. */
+    /** How long the first rendering waits for the routes of the other nodes, which may be starting too. */
     static final Duration FOR_NODES_AT_START = Duration.ofSeconds(10);
 
     static final Duration COLLECTING = Duration.ofMillis(100);
-    /** Traefik forgets what its own checks found whenever its file changes (FIELD-NOTES §4). */
+    /**
+     * The shortest time between two rewrites for verdicts. Traefik forgets the results of its own checks whenever its
+     * file changes.
+     */
     static final Duration BETWEEN_REWRITES = Duration.ofSeconds(2);
 
     static final Duration COMPARING = Duration.ofSeconds(10);
 
-    /** One that waits for no other node. */
+    /** Creates a schedule that waits for no other node. */
     public RenderSchedule(long lastRun, long configuredAt, long verdictAt, boolean undecided, boolean first) {
         this(lastRun, configuredAt, verdictAt, undecided, first, false);
     }
 
-    /** The same, to be rendered as soon as after a change of the settings at that time. */
+    /** Returns the schedule with a rendering due as after a change of the settings at that time. */
     RenderSchedule at(long now) {
         return new RenderSchedule(lastRun, now, verdictAt, undecided, first, awaitsNodes);
     }
 
     /**
-     * The same when something else is wanted.
+     * Returns the schedule after new inputs were submitted.
      *
-     * @param configured whether the registry, the settings or a primary are others than before
+     * @param configured true if the registry, the settings or a primary have changed
      * @param awaits whether a backend waits for its first check
      */
     public RenderSchedule wanted(boolean configured, boolean awaits, long now) {
@@ -61,17 +72,17 @@ public record RenderSchedule(
                 awaitsNodes);
     }
 
-    /** The same when it is known, or not, what the other nodes serve. */
+    /** Returns the schedule with a note of whether the routes of some other node are still unknown. */
     RenderSchedule awaiting(boolean nodes) {
         return new RenderSchedule(lastRun, configuredAt, verdictAt, undecided, first, nodes);
     }
 
-    /** The same when a round begins. */
+    /** Returns the schedule after a round has begun. */
     public RenderSchedule ran(long now) {
         return new RenderSchedule(now, NEVER, NEVER, undecided, false, awaitsNodes);
     }
 
-    /** When it is due, in the nanoseconds of the arguments. */
+    /** Returns when the next rendering is due, in nanoseconds on the clock of the other methods' arguments. */
     public long due() {
         if (first && undecided) {
             return lastRun + FOR_FIRST_CHECKS_AT_START.toNanos();

@@ -5,12 +5,10 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * What a template makes of the model now.
+ * The text that a template renders from the present model.
  *
- * @param template which
- * @param text the output
- * @param fingerprint of the text
- * @param structure fingerprint of the text without what HAProxy takes over its runtime socket
+ * @param fingerprint the text's fingerprint
+ * @param structure the fingerprint of the text without the parts that HAProxy takes over its runtime socket
  */
 record RenderedOutput(Template template, String text, String fingerprint, String structure) {
     Path output() {
@@ -21,7 +19,7 @@ record RenderedOutput(Template template, String text, String fingerprint, String
         return Proxy.of(template);
     }
 
-    /** What the proxy must have read for this text to be live. */
+    /** Returns the fingerprint that the proxy must have loaded for this text to be live. */
     String mark() {
         return switch (proxy()) {
             case HAPROXY -> structure;

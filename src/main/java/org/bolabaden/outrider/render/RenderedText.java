@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The text of a section in place of Qute's nodes: it takes what it has over from inner ones without copying it. */
+/**
+ * The rendered text of a section, which replaces Qute's nodes. It takes over the text of inner sections without copying
+ * it.
+ */
 final class RenderedText extends ResultNode {
     private static final int LARGE = 1 << 10;
     private static final int PART = 64 << 10;
@@ -19,9 +22,9 @@ final class RenderedText extends ResultNode {
     private long bytes;
 
     /**
-     * Empty.
+     * Creates an empty text.
      *
-     * @param before how much was held already when it began, in bytes
+     * @param before how many bytes the rendering already held when this text began
      */
     RenderedText(RenderBudget budget, Origin origin, long before) {
         this.budget = budget;
@@ -31,7 +34,7 @@ final class RenderedText extends ResultNode {
 
     void add(ResultNode node) {
         node.process(this::append);
-        // What inner sections held is part of this one now.
+        // The bytes that inner sections held now count as part of this text.
         budget.hold(origin, before + bytes);
     }
 
@@ -71,7 +74,6 @@ final class RenderedText extends ResultNode {
         parts.forEach(consumer);
     }
 
-    /** All of it. */
     String text() {
         flush();
         return String.join("", parts);

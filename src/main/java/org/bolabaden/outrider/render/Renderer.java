@@ -25,10 +25,11 @@ import org.bolabaden.outrider.observe.ProgramOutput;
 import org.bolabaden.outrider.observe.QuotableText;
 
 /**
- * Fills templates in, those that are built in and the user's own, read anew each time.
+ * Renders the built-in templates and the user's own, which are read anew each time.
  *
- * <p>Qute, strict: a name that does not exist is an error with its line and column, never an empty text. Nothing is
- * escaped by itself; {@code {text.haproxy}} and {@code {text.yaml}} quote. A template that runs away is an error too.
+ * <p>Qute runs in strict mode: a name that does not exist is an error with its line and column, never an empty text.
+ * Nothing is escaped by itself; {@code {text.haproxy}} and {@code {text.yaml}} quote. A template that exceeds its time
+ * or size is an error too.
  *
  * <p>Qute is used without Quarkus' extension, so that commands render without starting Quarkus, and templates come from
  * the disk in the native executable too.
@@ -37,13 +38,13 @@ public final class Renderer {
     /** What a built-in template's name begins with. */
     public static final String BUILTIN = "builtin:";
 
-    // As long as what may be rendered; somebody may have named a device.
+    // A template's source may be as long as a rendered text. It is limited because the path may name a device.
     private static final int LONGEST_SOURCE = 16 << 20;
 
     private final RenderLimits limits;
     private final Map<String, Set<Path>> included = new ConcurrentHashMap<>();
 
-    /** With the limits that docs/templates.md names. */
+    /** Creates a renderer with the limits that docs/templates.md names. */
     public Renderer() {
         this(RenderLimits.DEFAULT);
     }
@@ -53,16 +54,17 @@ public final class Renderer {
     }
 
     /**
-     * The rendered text.
+     * Renders a template with the model.
      *
      * @param input a file, or {@code builtin:…}
-     * @throws TemplateException when the template cannot be read, parsed or filled in, or takes more than 10 s or 16 MiB
+     * @throws TemplateException when the template cannot be read, parsed or filled in, or takes more than 10 s or 16
+     *     MiB
      */
     public String render(String input, TemplateModel model) throws TemplateException {
         return render(input, model, Optional.empty());
     }
 
-    /** The same; a built-in template takes from its last rendering what is still true. */
+    /** Renders a template. A built-in one reuses the texts of unchanged services from its last rendering. */
     String render(String input, TemplateModel model, ServiceTexts kept) throws TemplateException {
         if (!input.startsWith(BUILTIN)) {
             return render(input, model);
@@ -81,7 +83,7 @@ public final class Renderer {
         MissingNames misses = new MissingNames();
         RenderBudget budget = new RenderBudget(limits);
         try {
-            // A template of its own engine: what one user's template defines is no other's business.
+            // Each template gets an engine of its own, so that one template's definitions do not reach another.
             Template template = engine(files, misses, budget, kept).parse(source, null, input);
             RenderedText text = budget.whole(template.getRootNode().getOrigin());
             RenderBudget.now(template.data(model).consume(text::append));

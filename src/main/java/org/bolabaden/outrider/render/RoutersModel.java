@@ -5,18 +5,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a service's routers stand in Traefik, beside those that it has from elsewhere.
+ * The settings of a service's routers in Traefik, beside the routers that Traefik has from other sources.
  *
- * @param open whether it has any at its own names
- * @param direct whether there is one at {@code directHost}
- * @param cached whether what is static may be marked for caches
- * @param priority of its routers; 0: what Traefik makes of their rules
- * @param rule which requests are its own
- * @param middlewares what each request passes first
+ * @param open whether the service has routers at its own names
+ * @param direct whether it has a router at {@code directHost}
+ * @param cached whether static files may be marked for caches
+ * @param priority the priority of its routers; 0 for the length of their rules
+ * @param rule the rule of its requests
+ * @param middlewares the middlewares that each request passes first
  * @param own its routers one by one, if it has a site
- * @param tlsOptions the entry point's, which its routers repeat; empty: there are none
- * @param layers takes the place of {@code own} for a rate limit; null: there is one layer
- * @param refusal keeps labels from its guarded paths; null: it has none
+ * @param tlsOptions the entry point's TLS options, which its routers repeat; empty if there are none
+ * @param layers takes the place of {@code own} for a rate limit; null if there is one layer
+ * @param refusal keeps labels from its guarded paths; null if it has none
  */
 @RegisterForReflection
 public record RoutersModel(

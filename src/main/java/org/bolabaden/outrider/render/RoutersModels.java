@@ -9,40 +9,43 @@ import org.bolabaden.outrider.registry.TraefikVersion;
 
 /** Makes the {@link RoutersModel} of a service. Pure. */
 record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, TraefikRules rules) {
-    // Earlier releases have no child routers, or lose the children of a router with several entry points.
+    // Traefik before this release has no child routers, or loses the children of a router with several entry points.
     private static final TraefikVersion CHILD_ROUTERS = new TraefikVersion(3, 6, 2);
 
     RoutersModel of(Service service, SiteModel site, String directHost) {
         if (service.section() == Section.TCP) {
             return RoutersModel.alone(List.of());
         }
-        TraefikRouters.OfService standing = routers.of(service, settings);
-        boolean open = isOpen(service, standing);
-        boolean direct = standing.direct() && !isGuardedByOthers(service, directHost);
+        TraefikRouters.OfService planned = routers.of(service, settings);
+        boolean open = isOpen(service, planned);
+        boolean direct = planned.direct() && !isGuardedByOthers(service, directHost);
         List<ServiceRouter> own = open && (!site.claims().isEmpty() || rules.sharesAHost(service))
-                ? ServiceRouter.of(service, site, standing, rules, settings)
+                ? ServiceRouter.of(service, site, planned, rules, settings)
                 : List.of();
         return new RoutersModel(
                 open,
                 direct,
-                standing.cached(),
-                standing.priority(),
-                standing.rule(rules.ofNames(service)),
-                standing.middlewares(),
+                planned.cached(),
+                planned.priority(),
+                planned.rule(rules.ofNames(service)),
+                planned.middlewares(),
                 own,
-                standing.tlsOptions(),
-                RateLayer.of(service, own, standing, direct ? directHost : "")
+                planned.tlsOptions(),
+                RateLayer.of(service, own, planned, direct ? directHost : "")
                         .filter(any -> hasChildRouters())
                         .orElse(null),
-                refusal(service, standing).orElse(null));
+                refusal(service, planned).orElse(null));
     }
 
-    /** A service's TLS options would not hold without TLS of ours. */
-    private boolean isOpen(Service service, TraefikRouters.OfService standing) {
-        return standing.open()
+    /**
+     * Returns true if the service gets routers at its names. With TLS options it needs an HTTPS entry point in the
+     * settings, or the options would not apply.
+     */
+    private boolean isOpen(Service service, TraefikRouters.OfService planned) {
+        return planned.open()
                 && (service.site().entrance().options().isEmpty()
                         || settings.httpsEntryPoint().isPresent())
-                && (standing.patterns() != TraefikRouters.Patterns.REFUSED
+                && (planned.patterns() != TraefikRouters.Patterns.REFUSED
                         || !rules.ofNames(service).isEmpty());
     }
 
@@ -52,7 +55,10 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
                 && routers.guarded().test(directHost);
     }
 
-    /** The release must be known: an earlier Traefik would drop the whole file. */
+    /**
+     * Returns true if Traefik is known to have child routers. The release must be known, since an earlier Traefik would
+     * drop the whole file.
+     */
     private boolean hasChildRouters() {
         return settings.version()
                 .or(routers::version)
@@ -60,9 +66,9 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
                 .isPresent();
     }
 
-    private Optional<PathRefusal> refusal(Service service, TraefikRouters.OfService standing) {
+    private Optional<PathRefusal> refusal(Service service, TraefikRouters.OfService planned) {
         return Optional.of(service)
-                .filter(any -> standing.priority() == TraefikRouters.ABOVE_LABELS)
+                .filter(any -> planned.priority() == TraefikRouters.ABOVE_LABELS)
                 .map(rules::ofGuardedPaths)
                 .filter(rule -> !rule.isEmpty())
                 .map(rule -> new PathRefusal(rule, routers.entryPoints()));

@@ -9,12 +9,12 @@ import io.quarkus.qute.ValueResolver;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Finds the first name of an expression in the loops and {@code let}s around it. Qute does that too, but asks each of its twenty
- * resolvers at each level, which was most of a rendering's time. What is not found here is left to it.
+ * Finds the first name of an expression in the loops and {@code let}s around it. Qute does that too, but asks each of
+ * its twenty resolvers at each level, which was most of a rendering's time. What is not found here is left to Qute.
  */
 final class ScopeLookup implements ValueResolver {
 
-    // Before Qute's own for scopes.
+    // This resolver runs before Qute's own resolver for scopes.
     private static final int PRIORITY = 16;
 
     @Override
@@ -23,7 +23,7 @@ final class ScopeLookup implements ValueResolver {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // The scope itself, not a value like it.
+    @SuppressWarnings("ReferenceEquality") // The base must be the scope itself, not an equal value.
     public boolean appliesTo(EvalContext context) {
         return context.getBase() instanceof Mapper
                 && context.getBase() == context.resolutionContext().getData()

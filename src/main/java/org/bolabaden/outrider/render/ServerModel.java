@@ -4,7 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import org.bolabaden.outrider.registry.HostName;
 
 /**
- * One server.
+ * One server of a service, as templates see it.
  *
  * @param name its stable name, {@code host:port}
  * @param host where to connect to by the registry: the address of its node where one is given, else its own host
@@ -16,7 +16,7 @@ import org.bolabaden.outrider.registry.HostName;
  * @param local whether that is this node
  * @param backup whether it stands by while local ones serve
  * @param up whether it may serve now: healthy, and neither drained nor in maintenance
- * @param held whether it may not because it comes and goes, though its checks pass
+ * @param held whether it is kept out because it flaps, though its checks pass
  * @param state {@code ready}, {@code drain} or {@code maint}
  * @param weight its share now, 0 to 256
  * @param fullWeight its share by the registry, 0 to 256
@@ -47,8 +47,8 @@ public record ServerModel(
         String reason)
         implements ModelPart {
     /**
-     * Whether HAProxy can compare the name that is asked for by TLS with a certificate: it takes no notice of the
-     * addresses in one.
+     * Whether HAProxy can verify the certificate against the server name. HAProxy ignores the IP addresses in a
+     * certificate.
      */
     public boolean verifiedByName() {
         return !HostName.isAddress(serverName);
@@ -57,7 +57,10 @@ public record ServerModel(
     static final ServerModel ANY = new ServerModel(
             "any:1", "any", "any", false, false, 1, "any", false, false, true, false, "ready", 1, 1, "", false, "", "");
 
-    /** What it is asked for over HTTP through its node's edge: as a browser does, without the usual port. */
+    /**
+     * The {@code Host} header for a request through the server's node's edge. As in a browser, the usual port is left
+     * out.
+     */
     public String hostHeader() {
         return name.replaceFirst(":443$", "").replaceFirst(":80$", "");
     }

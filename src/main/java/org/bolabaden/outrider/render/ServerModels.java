@@ -8,14 +8,15 @@ import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.Service;
 
-/** The servers of a service and their pools, as templates see them. */
+/** Makes the models of a service's servers and their pools. */
 final class ServerModels {
-    // Where nobody is (RFC 5737): a pool must have a server, and Traefik asks one that is down when it has no other.
+    // An address that no machine has (RFC 5737) stands in for a forbidden one. A pool must have a server, and Traefik
+    // uses a server that is down when it has no other.
     private static final String NOWHERE = "192.0.2.1";
 
     private ServerModels() {}
 
-    /** The pools that have servers, the one to ask first in front. */
+    /** Returns the pools that have servers, in the order in which they are asked. */
     static List<PoolModel> pools(Service service, List<ServerModel> servers) {
         if (service.primary().isPresent()) {
             return List.of(primary(servers));
@@ -33,7 +34,7 @@ final class ServerModels {
         return local.up() || !peers.up() ? List.of(local, peers) : List.of(peers, local);
     }
 
-    /** Whoever is not ready must get nothing, so this one may be empty. */
+    /** Returns the pool of the primary. It may be empty, because a server that is not ready must get no traffic. */
     private static PoolModel primary(List<ServerModel> servers) {
         List<ServerModel> ready = servers.stream().filter(ServerModel::up).toList();
         return new PoolModel("primary", !ready.isEmpty(), ready);

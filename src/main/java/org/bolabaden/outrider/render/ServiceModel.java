@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service.
+ * A service, as templates see it.
  *
  * @param name its name, and the name of its backend in HAProxy
  * @param aliases further host names
@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
  * @param port the port to bind ({@code tcp} only, else 0)
  * @param balance {@code roundrobin} or {@code leastconn}
  * @param cache what may be cached; null: nothing
- * @param directHost the host name under which this node answers for its own backends alone, {@code
- *     bolabaden.node1.bolabaden.org}; empty: no local backend, or the name belongs to another service
+ * @param directHost the host name under which this node answers for its own backends alone,
+ *     {@code bolabaden.node1.bolabaden.org}; empty: no local backend, or the name belongs to another service
  * @param primary whether it has one primary at the most, which alone is ready
- * @param localFirst whether a backend runs on this node: it serves while healthy, peers are the fallback; never of one
- *     with a primary
+ * @param localFirst whether a backend runs on this node: it serves while healthy, peers are the fallback; never true
+ *     for a service with a primary
  * @param check how its backends are checked
  * @param tls how certificates of {@code https} backends are verified
- * @param servers all of them, in the registry's order
- * @param first the pool that shall be asked now: the local one while one of it may serve, else the peers; of one with
- *     a primary, the primary
+ * @param servers all its servers, in the registry's order
+ * @param first the pool that shall be asked now: the local one while one of its servers may serve, else the peers; for
+ *     a service with a primary, the primary
  * @param second the other pool; null: there is none
  * @param notBound why HAProxy does not bind the port on this node ({@code tcp} only); empty: it does
- * @param routers how its routers stand in Traefik, beside those that others gave it
- * @param site what the edge does for it
+ * @param routers the settings of its routers in Traefik
+ * @param site the logins, limits and other rules that the edge applies to it
  */
 @RegisterForReflection
 public record ServiceModel(
@@ -49,7 +49,7 @@ public record ServiceModel(
         RoutersModel routers,
         SiteModel site)
         implements ModelPart {
-    // A visitor waits that long before another server is tried in place of one that is silent.
+    // A visitor waits this long for a silent server before HAProxy tries another.
     private static final long USUAL_CONNECT_MILLIS = 500;
     private static final long LONGEST_CONNECT_MILLIS = 3_000;
 
@@ -59,16 +59,16 @@ public record ServiceModel(
         servers = List.copyOf(servers);
     }
 
-    /** The pools that there are, the one to ask first in front. */
+    /** The service's pools, in the order in which they are asked. */
     public List<PoolModel> pools() {
         return second == null ? List.of(first) : List.of(first, second);
     }
 
     /**
-     * The pool to turn to when a proxy with checks of its own has given up on all pools: the last one of which one server
-     * may serve by our verdict, and all that are held, since one that answers now and then is better than none. Null when
-     * none may serve, or when our check is not one that Traefik makes itself: then the verdict alone decides, and nobody
-     * else gives up.
+     * The pool that Traefik uses when its own checks have given up on all pools. It is the last pool with a server that
+     * may serve by Outrider's verdict, plus all held servers, since a server that answers now and then is better than
+     * none. Null when no server may serve, or when Traefik does not make the check itself: then Outrider's verdict
+     * alone decides.
      */
     public @Nullable PoolModel lastResort() {
         if (!check.suitsTraefik()) {
@@ -81,7 +81,7 @@ public record ServiceModel(
         return servers.stream().filter(ServerModel::held).toList();
     }
 
-    /** Whether somebody answers who is not in the first pool, so that it is worth while to give up on that one early. */
+    /** Whether another server could answer, so that it is worth giving up on the first pool early. */
     public boolean spare() {
         return (second != null && second.up())
                 || !held().isEmpty()
@@ -90,7 +90,7 @@ public record ServiceModel(
                         && first.servers().size() > 1);
     }
 
-    /** Whether there is more than one place to ask, one after the other. */
+    /** Whether the service has more than one pool to ask, one after the other. */
     public boolean chained() {
         return second != null || lastResort() != null;
     }
@@ -105,12 +105,15 @@ public record ServiceModel(
         return servers.stream().filter(server -> !server.url().isEmpty()).toList();
     }
 
-    /** The backend with the servers that are reached through their nodes' edges. */
+    /** The name of HAProxy's backend for the servers that are reached through their nodes' edges. */
     public String edgeBackend() {
         return direct().isEmpty() ? name : name + ":edge";
     }
 
-    /** The backend to use for them; with more than one of them it chooses which. */
+    /**
+     * The name of the HAProxy backend to which requests for the edge servers go. With several such servers it is a
+     * backend that chooses among them.
+     */
     public String edgeEntry() {
         return edges().size() > 1 ? name + ":edges" : edgeBackend();
     }
@@ -120,17 +123,17 @@ public record ServiceModel(
         return servers.stream().filter(ServerModel::local).toList();
     }
 
-    /** Whether a check may take longer than HAProxy waits for a connection otherwise. */
+    /** Whether the service's check may take longer than HAProxy usually waits for a connection. */
     public boolean slowToConnect() {
         return connectMillis() > USUAL_CONNECT_MILLIS;
     }
 
-    /** How long HAProxy waits for a connection, TLS included: as long as the check does, within reason. */
+    /** How long HAProxy waits for a connection, TLS included: the check's timeout, kept between 0.5 and 3 s. */
     public long connectMillis() {
         return Math.clamp(check.timeoutMillis(), USUAL_CONNECT_MILLIS, LONGEST_CONNECT_MILLIS);
     }
 
-    /** The name that all https servers are asked for by TLS; empty: each by the host of its own URL. */
+    /** The TLS server name for all of the service's https servers; empty if each uses the host of its own URL. */
     public String tlsName() {
         return servers.stream()
                 .filter(ServerModel::tls)
@@ -142,14 +145,17 @@ public record ServiceModel(
                 .orElse("");
     }
 
-    /** Whether https servers are verified by other authorities than the system's, or by another name than their URL's, or its site asks for a transport. */
+    /**
+     * Whether the service needs a transport of its own in Traefik: its https servers have their own CA or server name,
+     * or its site asks for one.
+     */
     public boolean hasOwnTls() {
         return !site.traefik().transport().isEmpty()
                 || (servers.stream().anyMatch(ServerModel::tls)
                         && !(tls.ca().isEmpty() && tlsName().isEmpty()));
     }
 
-    /** Where Traefik asks that server; by its address, or by the name that the registry has. */
+    /** The URL at which Traefik reaches that server, by its address or by its name in the registry. */
     public String url(ServerModel server, boolean byAddress) {
         String url = server.url().isEmpty()
                 ? (server.tls() ? "https://" : "http://") + (byAddress ? server.target() : server.endpoint())
@@ -157,30 +163,34 @@ public record ServiceModel(
         return site.http2() ? url.replaceFirst("^http:", "h2c:") : url;
     }
 
-    /** What the cookie says of that server: the same as Traefik makes of its URL, so that it holds at nodes with either edge. */
+    /**
+     * The sticky cookie's value for that server. It equals the value that Traefik derives from the URL, so that the
+     * cookie holds on nodes with either proxy.
+     */
     public String cookieOf(ServerModel server) {
         return FileContent.of(url(server, false)).fingerprint().substring(0, 16);
     }
 
-    /** The same, whose port is not bound, for that reason. */
+    /** Returns a copy of the service whose port is not bound, with the reason. */
     ServiceModel notBound(String why) {
         return with(servers, first, second, why);
     }
 
     ServiceModel structure() {
-        // Those behind an edge may need a backend of their own, for their Host header.
+        // Servers behind an edge are part of the structure, since they may need a backend of their own for their Host
+        // header.
         List<ServerModel> fixed = new ArrayList<>(servers.stream()
                 .filter(server -> !server.url().isEmpty() || server.tls() || site.hasFixedServers())
                 .map(ServerModel::structure)
                 .toList());
         if (!fixed.isEmpty() && !direct().isEmpty()) {
-            // Which one does not matter, that there is one does: for the names of their backends.
+            // A placeholder stands for the direct servers: the backends' names depend only on whether there is one.
             fixed.add(ServerModel.ANY);
         }
         return with(fixed, new PoolModel("", true, List.of()), null, notBound);
     }
 
-    /** For HAProxy, which knows nothing of routers. */
+    /** Returns a copy with other servers and pools and with default routers, of which HAProxy knows nothing. */
     private ServiceModel with(List<ServerModel> some, PoolModel one, @Nullable PoolModel other, String why) {
         return new ServiceModel(
                 name,

@@ -11,54 +11,56 @@ import org.bolabaden.outrider.registry.Service;
  * One router of a service in Traefik.
  *
  * @param rule which requests it takes: free text, quote it
- * @param priority 0: what Traefik makes of its rule
- * @param middlewares what they pass, in order
+ * @param priority 0 for the length of its rule
+ * @param middlewares the middlewares that its requests pass, in order
  * @param plain whether it is the one for plain HTTP beside one for HTTPS
  * @param newRule whether its rule needs the syntax of Traefik 3
  */
 @RegisterForReflection
 public record ServiceRouter(
         String name, String rule, int priority, List<String> middlewares, boolean plain, boolean newRule) {
-    // Above the router for hosts that nobody serves, and below every one that names a host.
+    // The priority of routers for host patterns: above the router for unknown hosts, and below every router that names
+    // a host.
     static final int OF_PATTERNS = 2;
     private static final String STATIC =
             "(Method(`GET`) || Method(`HEAD`)) && !HeaderRegexp(`Authorization`, `.`) && PathRegexp(`(?i)\\.(avif|bmp|css|eot|gif|ico|jpe?g|js|mjs|otf|png|svg|ttf|webp|woff2?)$`)";
 
-    /** Those of a service that has a site of its own, or shares a host. */
+    /** Makes the routers of a service that has a site of its own, or shares a host. */
     static List<ServiceRouter> of(
             Service service,
             SiteModel site,
-            TraefikRouters.OfService standing,
+            TraefikRouters.OfService planned,
             TraefikRules rules,
             NodeSettings.Traefik settings) {
         boolean two = settings.httpEntryPoint().isPresent()
                 && settings.httpsEntryPoint().isPresent();
-        // Each further router would count requests for itself. A RateLayer tells these requests apart behind the limit.
+        // A router with a rate limit is not split, since each further router would count requests for itself. A
+        // RateLayer tells these requests apart behind the limit.
         boolean limited = service.site().access().rate().isPresent();
-        return byHost(service, passed(site, standing), standing, rules).stream()
-                .flatMap(router -> limited ? Stream.of(router) : router.byRequest(service, standing))
+        return byHost(service, passed(site, planned), planned, rules).stream()
+                .flatMap(router -> limited ? Stream.of(router) : router.byRequest(service, planned))
                 .flatMap(router -> two ? Stream.of(router, router.overHttp()) : Stream.of(router))
                 .toList();
     }
 
     private static List<ServiceRouter> byHost(
-            Service service, List<String> passed, TraefikRouters.OfService standing, TraefikRules rules) {
+            Service service, List<String> passed, TraefikRouters.OfService planned, TraefikRules rules) {
         String name = service.name().value();
         String names = rules.ofNames(service);
-        String patterns = standing.patterns() == TraefikRouters.Patterns.REFUSED ? "" : rules.ofPatterns(service);
-        if (standing.patterns() == TraefikRouters.Patterns.WITH_NAMES) {
-            return List.of(new ServiceRouter(
-                    name, standing.rule(names + " || " + patterns), OF_PATTERNS, passed, false, true));
+        String patterns = planned.patterns() == TraefikRouters.Patterns.REFUSED ? "" : rules.ofPatterns(service);
+        if (planned.patterns() == TraefikRouters.Patterns.WITH_NAMES) {
+            return List.of(
+                    new ServiceRouter(name, planned.rule(names + " || " + patterns), OF_PATTERNS, passed, false, true));
         }
         List<ServiceRouter> all = new ArrayList<>();
         if (!names.isEmpty()) {
-            String rule = standing.rule(names);
-            all.add(new ServiceRouter(name, rule, standing.priority(), passed, false, rule.contains("Regexp(")));
+            String rule = planned.rule(names);
+            all.add(new ServiceRouter(name, rule, planned.priority(), passed, false, rule.contains("Regexp(")));
         }
         if (!patterns.isEmpty()) {
             all.add(new ServiceRouter(
                     names.isEmpty() ? name : name + ":patterns",
-                    standing.rule(patterns),
+                    planned.rule(patterns),
                     OF_PATTERNS,
                     passed,
                     false,
@@ -68,9 +70,9 @@ public record ServiceRouter(
     }
 
     /** This router, split up where only some requests are buffered or marked for caches. */
-    Stream<ServiceRouter> byRequest(Service service, TraefikRouters.OfService standing) {
+    Stream<ServiceRouter> byRequest(Service service, TraefikRouters.OfService planned) {
         return bySize(service)
-                .flatMap(router -> service.cache().isPresent() && standing.cached()
+                .flatMap(router -> service.cache().isPresent() && planned.cached()
                         ? router.split(":static", STATIC, router.middlewares, service.name() + ":cache")
                         : Stream.of(router));
     }
@@ -80,10 +82,13 @@ public record ServiceRouter(
         return priority == 0 ? rule.length() : priority;
     }
 
-    /** With HTTP/2 the retry loses answers (Traefik 3.6). */
-    private static List<String> passed(SiteModel site, TraefikRouters.OfService standing) {
+    /**
+     * Returns the middlewares that the service's requests pass. HTTP/2 gets no retry, which loses answers in Traefik
+     * 3.6.
+     */
+    private static List<String> passed(SiteModel site, TraefikRouters.OfService planned) {
         return Stream.of(
-                        standing.middlewares().stream(),
+                        planned.middlewares().stream(),
                         site.traefik().middlewares().stream().map(SiteModel.Middleware::name),
                         Stream.of(site.http2() ? ":once" : ":retry"))
                 .flatMap(names -> names)
@@ -103,7 +108,10 @@ public record ServiceRouter(
                 .orElseGet(() -> Stream.of(this));
     }
 
-    /** Two of the same rank: one for the requests that meet a condition, which pass more, and one for the others. */
+    /**
+     * Splits this router into two of the same rank: one for the requests that meet a condition, which pass more
+     * middlewares, and one for the others.
+     */
     private Stream<ServiceRouter> split(String suffix, String condition, List<String> ofOthers, String... more) {
         int rank = rank();
         return Stream.of(

@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What the loops over services in one built-in template made of each, kept for its next rendering: a change then costs the
- * services that it touches. For one thread.
+ * Caches the text that each loop of a built-in template rendered for each service, so that a change costs only the
+ * services that it touches. Not thread-safe.
  *
- * <p>That holds because such a loop reads nothing but its service and the {@link Surroundings}. Of a user's template it is not
- * known.
+ * <p>That is correct because such a loop reads only its service and the {@link Surroundings}. This is not known of a
+ * user's template.
  */
 final class ServiceTexts {
     private Optional<Surroundings> surroundings = Optional.empty();
@@ -21,12 +21,12 @@ final class ServiceTexts {
     private record Surroundings(
             HaproxyModel haproxy, TraefikModel traefik, boolean anyPlain, Set<Integer> sharedPorts) {}
 
-    /** A service in the loop that begins in that line. */
+    /** The cache key: a service, and the template's line at which the loop begins. */
     private record Place(int line, String service) {}
 
     private record Made(ServiceModel of, String text) {}
 
-    /** Another rendering begins. What the last one did not use is forgotten. */
+    /** Begins a rendering. Texts that the last rendering did not use are forgotten. */
     void begin(TemplateModel model) {
         Optional<Surroundings> next = Optional.of(new Surroundings(
                 model.haproxy(),
@@ -38,7 +38,10 @@ final class ServiceTexts {
         surroundings = next;
     }
 
-    /** The text of the service in the loop of that line: as before, or else as rendered now. */
+    /**
+     * Returns the service's text in the loop at that line: the cached one if the service is unchanged, or else a new
+     * rendering.
+     */
     String of(int line, ServiceModel service, Supplier<String> render) {
         Place place = new Place(line, service.name());
         Made kept = before.get(place);
@@ -47,7 +50,7 @@ final class ServiceTexts {
         return text;
     }
 
-    /** The rendering is over. */
+    /** Ends a rendering, and frees the texts of the one before. */
     void end() {
         before = Map.of();
     }

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A port at which HAProxy tells tcp services apart by the name that a client asks for in TLS.
  *
- * @param services that are there; one of them may name nothing, and gets all other connections
+ * @param services the services at that port; one of them may have no name, and gets all other connections
  */
 @RegisterForReflection
 public record SharedPort(int port, List<ServiceModel> services) {
-    /** By their numbers. */
+    /** Finds the shared ports of the tcp services, by port number. */
     static Map<Integer, SharedPort> of(List<ServiceModel> tcp) {
         Map<Integer, SharedPort> shared = new TreeMap<>();
         tcp.stream().collect(Collectors.groupingBy(ServiceModel::port)).forEach((port, services) -> {
@@ -29,7 +29,7 @@ public record SharedPort(int port, List<ServiceModel> services) {
         return HaproxyRoute.of(services).toList();
     }
 
-    /** Who gets what names nobody; null: it is closed. */
+    /** The service that gets the connections which match no name; null if they are closed. */
     public @Nullable ServiceModel rest() {
         return services.stream()
                 .filter(service -> service.site().claims().isEmpty())
@@ -37,7 +37,7 @@ public record SharedPort(int port, List<ServiceModel> services) {
                 .orElse(null);
     }
 
-    /** Why HAProxy does not bind it on this node; empty: it does. */
+    /** Why HAProxy does not bind the port on this node; empty if it does. */
     public String notBound() {
         return services.stream()
                 .map(ServiceModel::notBound)

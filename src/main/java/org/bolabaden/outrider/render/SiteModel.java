@@ -12,16 +12,17 @@ import org.bolabaden.outrider.registry.Site;
 import org.bolabaden.outrider.registry.WireProtocol;
 
 /**
- * What a template sees of a service's {@link Site}: whole lines, quoted already, so that a template of the user's has all of it by a loop.
+ * A service's {@link Site} as templates see it. It holds whole lines that are quoted already, so a user's template gets
+ * all of it with a loop.
  *
- * @param claims its hosts and paths, unless the service says nothing of all this
- * @param cookie that keeps a visitor with one server; empty: there is none
- * @param plain whether plain HTTP is served, and not sent to HTTPS
+ * @param claims the service's hosts and paths; empty if it has no site settings
+ * @param cookie the name of the cookie that keeps a visitor with one server; empty if there is none
+ * @param plain whether plain HTTP is served, and not redirected to HTTPS
  * @param http2 whether its servers speak HTTP/2
- * @param verified whether their certificates are looked at
- * @param haproxy the rest, for HAProxy
- * @param traefik the rest, for Traefik
- * @param secrets what shows that a rendered text has its secrets
+ * @param verified whether their certificates are verified
+ * @param haproxy the lines for HAProxy
+ * @param traefik the lines for Traefik
+ * @param secrets the texts that show that a rendered file has its secrets
  */
 @RegisterForReflection(ignoreNested = false)
 public record SiteModel(
@@ -33,7 +34,7 @@ public record SiteModel(
         ForHaproxy haproxy,
         ForTraefik traefik,
         Secrets secrets) {
-    /** Of a service that says nothing of it. */
+    /** The model of a service that has no site settings. */
     public static final SiteModel PLAIN = new SiteModel(
             List.of(),
             "",
@@ -44,7 +45,7 @@ public record SiteModel(
             new ForTraefik(List.of(), "", List.of()),
             new Secrets(List.of(), List.of()));
 
-    /** What is worth compressing. An event stream would be held back by it. */
+    /** The media types that are compressed. Event streams are left out, because compression would hold them back. */
     static final List<String> TEXTS = List.of(
             "text/html",
             "text/plain",
@@ -62,11 +63,11 @@ public record SiteModel(
             "image/svg+xml");
 
     /**
-     * A host and a path.
+     * A host and a path that a service serves.
      *
      * @param host a name, or a pattern with a star
-     * @param path with all below it; empty: all
-     * @param guarded whether somebody may be kept out there
+     * @param path the path and everything below it; empty for the whole host
+     * @param guarded whether some clients may be kept out there
      */
     public record Claim(String host, String path, boolean guarded) {
         HostPattern pattern() {
@@ -77,21 +78,21 @@ public record SiteModel(
             return pattern().isWild();
         }
 
-        /** How an ACL of HAProxy's compares a name in lower case with it. */
+        /** The match with which an ACL of HAProxy compares a lower-case name with this host. */
         public String match() {
             return wild() ? "-m reg " + Quoting.haproxy(pattern().regex()) : "-m str " + host;
         }
     }
 
     /**
-     * For HAProxy.
+     * The site's lines for HAProxy.
      *
-     * @param rules lines of each backend that visitors are sent to
-     * @param sections that these refer to
-     * @param options of each server, each behind a space
-     * @param certificate with which a tcp service's TLS is ended; empty: it is not
-     * @param proxies who comes to its port with the PROXY protocol
-     * @param timeoutMillis for which a backend may be silent; 0: as usual
+     * @param rules the lines of each backend that visitors are sent to
+     * @param sections the sections that these rules refer to
+     * @param options the options of each server, each preceded by a space
+     * @param certificate the certificate with which a tcp service's TLS is terminated; empty if it is not
+     * @param proxies the senders that come to its port with the PROXY protocol
+     * @param timeoutMillis how long a backend may be silent; 0 for the usual time
      */
     public record ForHaproxy(
             List<String> rules,
@@ -102,16 +103,16 @@ public record SiteModel(
             long timeoutMillis) {}
 
     /**
-     * For Traefik.
+     * The site's lines for Traefik.
      *
-     * @param middlewares to be defined
-     * @param tls the keys of its routers' {@code tls}; empty: as for all
-     * @param transport lines of a serversTransport of its own; none: it needs none
+     * @param middlewares the middlewares to define
+     * @param tls the keys of its routers' {@code tls}; empty for the usual ones
+     * @param transport the lines of its own serversTransport; empty if it needs none
      */
     public record ForTraefik(List<Middleware> middlewares, String tls, List<String> transport) {}
 
     /**
-     * Texts by which its secrets are found in a rendered file, however that quotes them.
+     * Texts by which a site's secrets are found in a rendered file, however that quotes them.
      *
      * @param hashes the end of each login's hash
      * @param headers the names of the {@code request_headers} that have a value

@@ -7,21 +7,23 @@ import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.observe.ProgramOutput;
 
 /**
- * What goes wrong inside of Qute, in the words of a template's author.
+ * Turns Qute's errors into messages in the terms of a template's author.
  *
- * @param said hides the secrets of the template, of which Qute repeats parts
+ * @param said hides the template's secrets, since Qute repeats parts of the template
  */
 record TemplateErrorText(TemplateFiles files, MissingNames misses, ProgramOutput said) {
     private static final int LONGEST = 600;
     private static final Pattern QUTES_PLACE =
             Pattern.compile("^(?:Rendering|Parser) error(?: in template \\[[^]]*])?(?: line \\d+)?: ?");
 
-    /** One line with its place, of this template or of one that it includes. */
+    /**
+     * Returns an exception with a one-line message that names the place, in this template or in one that it includes.
+     */
     TemplateException of(String input, Throwable thrown) {
         Optional<Origin> origin = Optional.empty();
         boolean runaway = false;
         Throwable cause = thrown;
-        // Sections wrap what their inner parts throw; the innermost one knows best.
+        // Sections wrap the exceptions of their inner parts, so the innermost one has the most exact place.
         for (Throwable next = thrown; next != null; next = next.getCause()) {
             cause = next;
             Optional<Origin> before = origin;
@@ -34,7 +36,7 @@ record TemplateErrorText(TemplateFiles files, MissingNames misses, ProgramOutput
             runaway |= next instanceof RunawayException || next instanceof VirtualMachineError;
         }
         return new TemplateException(
-                origin.map(this::place).orElse(input + ": ") + PrintableText.line(said.shown(words(cause)), LONGEST),
+                origin.map(this::place).orElse(input + ": ") + PrintableText.line(said.shown(describe(cause)), LONGEST),
                 runaway);
     }
 
@@ -45,7 +47,7 @@ record TemplateErrorText(TemplateFiles files, MissingNames misses, ProgramOutput
                 : file + ":" + origin.getLine() + ":" + Math.max(1, origin.getLineCharacterStart()) + ": ";
     }
 
-    private String words(Throwable cause) {
+    private String describe(Throwable cause) {
         return switch (cause) {
             case OutOfMemoryError full -> "rendering needs more memory than there is; does a loop or a text run away?";
             case StackOverflowError deep -> "its expressions or sections are nested too deep";

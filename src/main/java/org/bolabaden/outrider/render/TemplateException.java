@@ -14,9 +14,9 @@ public final class TemplateException extends Exception {
     }
 
     /**
-     * As the other one.
+     * Creates the exception.
      *
-     * @param runaway whether the rendering took all the time or room that it may, so that it is not to be repeated at once
+     * @param runaway true if the rendering exceeded its time or size, so that it must not be repeated at once
      */
     TemplateException(String message, boolean runaway) {
         super(message);

@@ -22,7 +22,10 @@ final class TemplateFiles implements TemplateLocator {
     private final Path root;
     private final Set<Path> looked = new LinkedHashSet<>();
 
-    /** Of this template, which has its directory; a built-in one has none and includes nothing. */
+    /**
+     * Creates the locator for a template, whose directory is the root. A built-in template has no directory and
+     * includes nothing.
+     */
     TemplateFiles(String input) {
         this.input = input;
         this.root = Path.of(input.startsWith(Renderer.BUILTIN) ? "/" : input)
@@ -37,11 +40,11 @@ final class TemplateFiles implements TemplateLocator {
     }
 
     /**
-     * Qute's name of what a template includes.
+     * Finds an included file, and returns Qute's name for it.
      *
-     * @param includer Qute's name of the template that includes it
-     * @param name as written there: the file's path, or that without the ending that both have
-     * @throws TemplateException when it may not be included, or there is no such file
+     * @param includer Qute's name of the including template
+     * @param name as written there: the file's path, with or without the extension that both files have
+     * @throws TemplateException when the file may not be included, or does not exist
      */
     String find(String includer, String name) throws TemplateException {
         Path from = Path.of(file(includer)).toAbsolutePath().normalize();
@@ -79,7 +82,7 @@ final class TemplateFiles implements TemplateLocator {
         return name.lastIndexOf('.') > 0 ? name.substring(name.lastIndexOf('.')) : "";
     }
 
-    // A link is followed where it stays inside, as those of a mounted ConfigMap do.
+    // A symbolic link is followed if it stays inside the directory, as those of a mounted ConfigMap do.
     private static void requireInside(Path directory, Path file, String name) throws TemplateException {
         try {
             if (!file.toRealPath().startsWith(directory.toRealPath())) {
@@ -91,7 +94,10 @@ final class TemplateFiles implements TemplateLocator {
         }
     }
 
-    /** All files that were looked for so far, those that are missing too: when one changes, the template does. */
+    /**
+     * Returns all files that were looked for so far, including missing ones. A change of any of them changes the
+     * template.
+     */
     Set<Path> looked() {
         return Set.copyOf(looked);
     }
@@ -99,7 +105,7 @@ final class TemplateFiles implements TemplateLocator {
     @Override
     public Optional<TemplateLocation> locate(String id) {
         try {
-            // What is named at run time, by {#include _id=...}, was not found before.
+            // A file that is named at run time, by {#include _id=...}, has not been checked by find yet.
             String file = find(input, id);
             String source = Renderer.source(root.resolve(file).toString());
             return Optional.of(new Located(source));

@@ -69,8 +69,8 @@ public final class TemplateModelBuilder {
     /**
      * The model of a plan.
      *
-     * @param version of Outrider
-     * @param registryVersion of the registry that the plan is for
+     * @param version Outrider's version
+     * @param registryVersion the version of the registry that the plan is for
      * @param global whether the file shall have HAProxy's {@code global} section
      */
     public static TemplateModel of(
@@ -79,9 +79,9 @@ public final class TemplateModelBuilder {
     }
 
     /**
-     * The same beside what a Traefik has already.
+     * Makes the model of a plan for a Traefik that has routers from other sources.
      *
-     * @param routers how ours stand there
+     * @param routers the planned routers of Outrider in that Traefik
      */
     public static TemplateModel of(
             String version,
@@ -152,12 +152,18 @@ public final class TemplateModelBuilder {
                         .orElse(""));
     }
 
-    /** A stream gets the bare lines: whoever collects it adds the time and the container by himself. */
+    /**
+     * Returns HAProxy's log target. Standard output and error get bare lines, since the log collector adds the time and
+     * the container.
+     */
     private static String logTarget(String log) {
         return log.equals("stdout") || log.equals("stderr") ? log + " format raw" : log;
     }
 
-    /** A bare {@code host:port} would be taken for a path. */
+    /**
+     * Returns the address for {@code stats socket}. HAProxy would take a bare {@code host:port} for a path, so it gets
+     * a prefix.
+     */
     private static String statsSocket(String socket) {
         boolean path = socket.indexOf('/') >= 0 || socket.indexOf(':') < 0;
         if (path || socket.indexOf('@') >= 0) {
@@ -182,7 +188,7 @@ public final class TemplateModelBuilder {
                 !settings.rights().useLoopback());
     }
 
-    /** One of which nobody knows the release gets what 3.6 knows. */
+    /** Returns true if Traefik has a feature of that release. A Traefik of unknown release is taken for 3.6. */
     private static boolean knows(Optional<TraefikVersion> version, TraefikVersion since) {
         return version.map(release -> release.isAtLeast(since)).orElse(true);
     }
@@ -237,8 +243,11 @@ public final class TemplateModelBuilder {
                 site);
     }
 
-    /** A second name would lead round the service that has some of its paths, and round what goes by the host: TLS options, and the rules of
-     * an authentication server. A sticky service has no local pool. */
+    /**
+     * Returns true if the service may get a direct host name. A second name would bypass a service that has some of its
+     * paths, and everything that goes by the host: TLS options, and the rules of an authentication server. A sticky
+     * service has no local pool.
+     */
     private boolean mayBeAskedDirectly(Service service) {
         Site site = service.site();
         return site.reach().equals(Site.PLAIN.reach())
@@ -248,7 +257,10 @@ public final class TemplateModelBuilder {
                 && !rules.sharesAHost(service);
     }
 
-    /** Why HAProxy does not listen at its port here; empty: it does, or has none. */
+    /**
+     * Returns why HAProxy does not listen at the service's port on this node; empty if it does, or the service has no
+     * port.
+     */
     private static String unbound(Service service) {
         if (service.section() == Section.HTTP || service.ownBinds().isEmpty()) {
             return "";
@@ -273,14 +285,14 @@ public final class TemplateModelBuilder {
             return connection;
         }
         return switch (check) {
-            // The proxies' own check asks once, where the traffic goes, as the traffic does and without further
-            // headers.
+            // A proxy's own check sends one request, to the traffic's address, with the traffic's TLS and no further
+            // headers. For any other check it only connects.
             case Check.Http http
             when http.common().elsewhere()
                     || http.tls().isPresent()
                     || http.request().followRedirects()
                     || !http.request().headers().isEmpty() -> connection;
-            // And it speaks HTTP/1.1, which a server of HTTP/2 may not.
+            // A proxy's own check speaks HTTP/1.1, which an HTTP/2 server may not.
             case Check.Http http when http.speaksHttp2() || service.wire().http2() -> connection;
             case Check.Http http ->
                 new CheckModel(
@@ -301,8 +313,8 @@ public final class TemplateModelBuilder {
     }
 
     /**
-     * The service's first label in front of this node's name; a node's short name gets the service's own domain. A name
-     * that another service or direct host has already is nobody's.
+     * Returns the service's direct host: its first label in front of this node's name. A node's short name gets the
+     * service's own domain. It is empty if another service or direct host already has that name.
      */
     private String directHost(Service service) {
         String name = service.name().value().toLowerCase(Locale.ROOT);

@@ -11,13 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What the author of a template calls the things that a template sees, instead of their classes. */
+/** Names the types of a template's values as its author knows them, instead of by their Java classes. */
 final class TemplateTypeNames {
     private static final Pattern CLASS = Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?:[A-Z]\\w*[$.])*([A-Z]\\w*)\\b");
 
     private TemplateTypeNames() {}
 
-    /** One word: {@code service}, {@code text}, {@code list}. */
+    /** Returns the word for a value's type, such as {@code service}, {@code text} or {@code list}. */
     static String kind(@Nullable Object value) {
         return value == null ? "nothing" : kind(value.getClass());
     }
@@ -42,12 +42,12 @@ final class TemplateTypeNames {
         };
     }
 
-    /** With its article: {@code a service}. */
+    /** Returns the word for a type with its article, such as {@code a service}. */
     static String oneOf(Class<?> type) {
         return "a " + kind(type);
     }
 
-    /** The names that may stand behind one of these, in the order of the alphabet. */
+    /** Returns the names of the properties that a template may ask of this value, in alphabetical order. */
     static List<String> names(@Nullable Object value) {
         return switch (value) {
             case null -> List.of();
@@ -73,7 +73,7 @@ final class TemplateTypeNames {
                 .toList();
     }
 
-    /** The text with these words where it names classes. */
+    /** Replaces the names of Java classes in a text by the words for their types. */
     static String plain(String text) {
         return CLASS.matcher(text).replaceAll(found -> Matcher.quoteReplacement("a " + kind(found.group(1))));
     }

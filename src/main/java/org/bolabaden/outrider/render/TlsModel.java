@@ -3,9 +3,9 @@ package org.bolabaden.outrider.render;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 
 /**
- * How certificates are verified; they always are.
+ * The CA file for verifying the certificates of a service's backends.
  *
- * @param ca a PEM file; empty: the system's authorities
+ * @param ca a PEM file; empty for the system's authorities
  */
 @RegisterForReflection
 public record TlsModel(String ca) implements ModelPart {}

@@ -5,9 +5,9 @@ import java.util.List;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Service;
 
-/** The Traefik beside us, as far as the files for it depend on what it has from elsewhere. */
+/** The Traefik on this node, as far as Outrider's files for it depend on its routers from other sources. */
 public interface TraefikBeside {
-    /** One that has nothing from elsewhere. */
+    /** A Traefik that has no routers from other sources. */
     TraefikBeside NOBODY = new TraefikBeside() {
         @Override
         public TraefikRouters routers(NodeSettings configured, String registry, Collection<Service> services) {
@@ -21,12 +21,12 @@ public interface TraefikBeside {
     };
 
     /**
-     * How our routers may stand.
+     * Plans Outrider's routers for these services.
      *
-     * @param registry its version, which tells the services apart from earlier ones
+     * @param registry the registry's version, which tells the services apart from earlier ones
      */
     TraefikRouters routers(NodeSettings configured, String registry, Collection<Service> services);
 
-    /** What an operator should know of our routers as they were last decided on, one line each. */
+    /** Returns the notes for the operator on the routers that were last planned, one line each. */
     List<String> notes();
 }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.render;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 
 /**
- * The Traefik beside us. Texts are empty when not configured.
+ * The Traefik on this node, as templates see it. Texts are empty when not configured.
  *
  * @param httpEntryPoint the entry point of plain HTTP
  * @param httpsEntryPoint the entry point of HTTPS
@@ -11,7 +11,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
  * @param passiveChecks whether it knows passiveHealthCheck, and is to use it
  * @param strategies whether it knows the {@code strategy} of a load balancer
  * @param version its release, such as {@code 3.6.23}
- * @param catchAll whether hosts that nobody serves are ours to answer for
+ * @param catchAll whether Outrider's routers answer for hosts that no other router takes
  * @param catchAllPriority the priority of the routers for those hosts
  * @param newRules whether it is known to read rules as Traefik 3 does, without being told
  * @param byAddress whether it is to connect where the checks did, and not to look names up for itself

@@ -12,15 +12,15 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.TraefikVersion;
 
 /**
- * How our routers stand beside those that Traefik has already, and for which Traefik they are.
+ * The plan for Outrider's routers beside those that Traefik already has.
  *
- * @param version its release; empty: not known
+ * @param version Traefik's release; empty if it is not known
  * @param newRules whether rules without a syntax of their own are known to be in that of Traefik 3
- * @param catchAll whether ours may answer for hosts that nobody serves
+ * @param catchAll whether Outrider's routers may answer for hosts that no other router takes
  * @param lowestOfUser the lowest priority among the user's routers
- * @param services by name; one that is missing stands alone
- * @param guarded whether somebody else's login is asked at a host
- * @param entryPoints all that Traefik has, if a router that names none would not listen at all of them; else none
+ * @param services the plan for each service, by name; a missing service has no user's router beside it
+ * @param guarded tells whether a router of the user's guards a host
+ * @param entryPoints all entry points, if a router that names none would not listen at all of them; else none
  */
 public record TraefikRouters(
         Optional<TraefikVersion> version,
@@ -33,7 +33,7 @@ public record TraefikRouters(
     /** The priority of a guarded path's routers. It is the highest that a Traefik for 32 bits accepts. */
     public static final int ABOVE_LABELS = Integer.MAX_VALUE - 1_000;
 
-    /** Beside nobody, in a Traefik that nothing is known of. */
+    /** The default plan: the user has no routers, and Traefik's version is unknown. */
     public static final TraefikRouters ALONE =
             new TraefikRouters(Optional.empty(), true, true, Integer.MAX_VALUE, Map.of(), host -> false, List.of());
 
@@ -41,13 +41,16 @@ public record TraefikRouters(
         services = Map.copyOf(services);
     }
 
-    /** How those of one service stand. */
+    /** Returns the plan for one service's routers. */
     OfService of(Service service, NodeSettings.Traefik settings) {
         OfService planned = services.get(service.name());
         return planned != null ? planned : unplanned(service, settings);
     }
 
-    /** The planner does not run for a user's own template, and its logins must hold all the same. */
+    /**
+     * Returns the routers of a service that was not planned. The planner does not run for a user's own template, and
+     * the service's logins must still hold.
+     */
     private static OfService unplanned(Service service, NodeSettings.Traefik settings) {
         List<String> own = service.middlewares().orElse(List.of());
         List<String> all = Stream.concat(settings.middlewares().stream(), own.stream())
@@ -60,24 +63,24 @@ public record TraefikRouters(
 
     /** Which router takes the hosts that match a service's patterns. */
     public enum Patterns {
-        /** One of their own, below every router that names a host. */
+        /** The patterns get a router of their own, below every router that names a host. */
         OWN_ROUTER,
-        /** The router of the service's names, which then has that low priority too. */
+        /** The patterns share the router of the service's names, which then has their low priority too. */
         WITH_NAMES,
-        /** No router: these hosts are not served. */
+        /** The patterns get no router, so their hosts are not served. */
         REFUSED
     }
 
     /**
-     * The routers of one service.
+     * The plan for the routers of one service.
      *
-     * @param open whether it gets any at its host names
+     * @param open whether the service gets routers at its host names
      * @param direct whether peers may reach this node's backends by a name of their own
-     * @param cached whether what is static may be marked for caches
-     * @param priority of its routers; 0: what Traefik makes of their rules
-     * @param except rules of requests that are not ours
-     * @param middlewares what each request passes first
-     * @param tlsOptions the entry point's TLS options, which these routers have to repeat; empty: there are none
+     * @param cached whether static files may be marked for caches
+     * @param priority the priority of its routers; 0 for the length of their rules
+     * @param except the rules of requests that its routers must leave to others
+     * @param middlewares the middlewares that each request passes first
+     * @param tlsOptions the entry point's TLS options, which these routers have to repeat; empty if there are none
      */
     public record OfService(
             boolean open,
@@ -95,7 +98,7 @@ public record TraefikRouters(
             middlewares = List.copyOf(middlewares);
         }
 
-        /** Without TLS options of the entry point, and with a router of their own for patterns. */
+        /** Creates a plan without TLS options of the entry point, and with a separate router for patterns. */
         public OfService(
                 boolean open,
                 boolean direct,
@@ -111,7 +114,7 @@ public record TraefikRouters(
             return rule(hosts.stream().map(host -> "Host(`" + host + "`)").collect(Collectors.joining(" || ")));
         }
 
-        /** That rule, without what is not ours. */
+        /** Returns that rule without the requests that the service's routers must leave to others. */
         public String rule(String all) {
             return except.isEmpty()
                     ? all
@@ -119,7 +122,7 @@ public record TraefikRouters(
                             + except.stream().map(rule -> " && !(" + rule + ")").collect(Collectors.joining());
         }
 
-        /** The same with these TLS options and that router for its patterns. */
+        /** Returns a copy with these TLS options and that router for the service's patterns. */
         public OfService with(String options, Patterns way) {
             return new OfService(open, direct, cached, priority, except, middlewares, options, way);
         }

@@ -14,19 +14,19 @@ import org.bolabaden.outrider.registry.Service;
 /**
  * The rules of Traefik's routers for services that share hosts. Pure.
  *
- * <p>Each leaves out what a closer one claims, so that no priority has to say which of them is first. And
- * where Traefik drops a router for a middleware that it lacks, its requests do not fall to a service that asks for no login.
+ * <p>Each rule excludes the requests of closer claims, so that no priority has to say which of them is first. And where
+ * Traefik drops a router for a middleware that it lacks, its requests do not fall to a service that asks for no login.
  */
 public final class TraefikRules {
-    // Traefik leaves an encoded slash as it is, and many a backend does not.
+    // Both forms of a slash are matched: Traefik leaves an encoded slash as it is, but many backends decode it.
     private static final String SLASH = "(/|%2f)";
     private static final String DOTS = "PathRegexp(`(?i)" + SLASH + "[.]{1,2}(/|%2f|;|$)`)";
 
     private final Map<HostPattern, List<HostClaim>> withPaths = new HashMap<>();
-    /** What a pattern may have to leave out; any other name is before it by its priority. */
+    /** The claims that a pattern's rule may have to exclude. Any other name comes before a pattern by its priority. */
     private final List<HostClaim> beforePatterns = new ArrayList<>();
 
-    /** Among all these. */
+    /** Indexes the hosts and paths that these services claim. */
     public TraefikRules(Collection<Service> services) {
         for (Service service : services) {
             if (service.section() == Section.HTTP && service.route().isEmpty()) {
@@ -52,24 +52,24 @@ public final class TraefikRules {
                 && service.hosts().stream().map(HostPattern::isWild).distinct().count() > 1;
     }
 
-    /** Whether some paths of one of its hosts are claimed by themselves. */
+    /** Returns true if one of the service's hosts has paths that are claimed separately. */
     boolean sharesAHost(Service service) {
         return !withPaths.isEmpty() && service.hosts().stream().anyMatch(withPaths::containsKey);
     }
 
-    /** For its host names; empty: it has none. */
+    /** Returns the rule for the service's exact host names; empty if it has none. */
     public String ofNames(Service service) {
         return rule(service, false);
     }
 
-    /** For its patterns; empty: it has none. */
+    /** Returns the rule for the service's host patterns; empty if it has none. */
     String ofPatterns(Service service) {
         return rule(service, true);
     }
 
     /**
-     * The requests that no label may get: those for the service's paths at its host names, in each spelling that a backend may read as
-     * such a path. Empty if it has no paths at a host name.
+     * Returns the rule for the requests that no label may get: those for the service's paths at its host names, in each
+     * spelling that a backend may read as such a path. Empty if it has no paths at a host name.
      */
     String ofGuardedPaths(Service service) {
         return HostClaim.of(service).stream()
@@ -118,7 +118,10 @@ public final class TraefikRules {
         return claim.path().isEmpty() ? host : host + " && (" + below(claim.path()) + ")";
     }
 
-    /** What another one takes of that host; a path with a login in each spelling that a backend may read as it. */
+    /**
+     * Returns the rule for the requests of that host that another claim takes. A guarded path is matched in every
+     * spelling that a backend may read as that path.
+     */
     private static String taken(HostClaim other, HostPattern host) {
         if (other.path().isEmpty()) {
             return like(other.host());
@@ -134,8 +137,8 @@ public final class TraefikRules {
     }
 
     /**
-     * A host without {@code Host}, as a rule has to leave it out: Traefik takes even a negated one for the router's own, and drops the TLS
-     * options of the router that really has it.
+     * Returns a rule for a host that avoids {@code Host}, for use in exclusions. Traefik takes even a negated
+     * {@code Host} for the router's own, and drops the TLS options of the router that really has that host.
      */
     public static String like(HostPattern host) {
         return "HostRegexp(`" + host.regex().replace("$", "[.]?$") + "`)";
@@ -149,7 +152,10 @@ public final class TraefikRules {
         return "Path(`" + path + "`) || PathPrefix(`" + path + "/`)";
     }
 
-    /** Requests whose body is longer than that, or may be. Only these are buffered, which holds their answers back too. */
+    /**
+     * Returns the rule for requests whose body is longer than that, or may be. Only these are buffered, since buffering
+     * holds their answers back too.
+     */
     static String longerThan(long bytes) {
         String digits = Long.toString(bytes);
         StringBuilder more = new StringBuilder("[1-9][0-9]{" + digits.length() + ",}");

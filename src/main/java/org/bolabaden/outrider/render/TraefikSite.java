@@ -12,9 +12,9 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.Site;
 import org.bolabaden.outrider.registry.WireProtocol;
 
-/** Says a {@link Site} in Traefik's words: middlewares, in the order in which a request passes them. Pure. */
+/** Translates a {@link Site} into Traefik's middlewares, in the order in which a request passes them. Pure. */
 final class TraefikSite {
-    /** Ends the name of the middleware that only requests of a doubtful size pass. */
+    /** The suffix of the name of the buffering middleware, which only requests that may be too large pass. */
     static final String SIZED = ":sized";
     /** Ends the name of the middleware that limits the rate. */
     static final String RATE = ":rate";
@@ -27,44 +27,44 @@ final class TraefikSite {
     }
 
     static SiteModel.ForTraefik of(Service service, LoginFile users, NodeSettings.Traefik settings) {
-        TraefikSite said = new TraefikSite(service);
+        TraefikSite builder = new TraefikSite(service);
         Site.Access access = service.site().access();
         Site.Changes changes = service.site().changes();
-        // First, so that refusals and redirects have them too.
-        said.headers(":answers", "customResponseHeaders", changes.responseHeaders());
+        // The response headers come first, so that refusals and redirects get them too.
+        builder.headers(":answers", "customResponseHeaders", changes.responseHeaders());
         if (!access.allowed().isEmpty()) {
-            said.add(":allowed", "ipAllowList", "sourceRange: " + list(access.allowed().stream()));
+            builder.add(":allowed", "ipAllowList", "sourceRange: " + list(access.allowed().stream()));
         }
         access.rate()
-                .ifPresent(rate -> said.add(
+                .ifPresent(rate -> builder.add(
                         RATE,
                         "rateLimit",
                         "average: " + rate.requests() + ", burst: " + rate.requests() + ", period: \""
                                 + rate.period().toSeconds() + "s\""));
-        Redirect.of(service.site()).forEach(said::redirect);
+        Redirect.of(service.site()).forEach(builder::redirect);
         access.users()
-                .ifPresent(file -> said.add(
+                .ifPresent(file -> builder.add(
                         ":login",
                         "basicAuth",
                         "realm: " + Quoting.yaml(service.name().value()) + ", users: " + list(logins(users))));
-        access.forward().ifPresent(said::ask);
-        access.largestBody().ifPresent(bytes -> said.add(SIZED, "buffering", "maxRequestBodyBytes: " + bytes));
+        access.forward().ifPresent(builder::ask);
+        access.largestBody().ifPresent(bytes -> builder.add(SIZED, "buffering", "maxRequestBodyBytes: " + bytes));
         if (changes.stripPath()) {
-            said.add(
+            builder.add(
                     ":strip",
                     "stripPrefix",
                     "prefixes: "
                             + list(service.site().reach().paths().stream()
                                     .sorted(Comparator.comparing(String::length).reversed())));
         }
-        said.headers(":requests", "customRequestHeaders", withoutOtherSpellings(changes.requestHeaders()));
+        builder.headers(":requests", "customRequestHeaders", withoutOtherSpellings(changes.requestHeaders()));
         if (changes.compress()) {
-            said.add(":compress", "compress", "includedContentTypes: " + list(SiteModel.TEXTS.stream()));
+            builder.add(":compress", "compress", "includedContentTypes: " + list(SiteModel.TEXTS.stream()));
         }
-        return new SiteModel.ForTraefik(List.copyOf(said.middlewares), said.tls(settings), said.transport());
+        return new SiteModel.ForTraefik(List.copyOf(builder.middlewares), builder.tls(settings), builder.transport());
     }
 
-    /** Where the file has nobody there is one user, whose hash is that of no password. */
+    /** Returns the users for {@code basicAuth}. A file without logins gives one user whose hash matches no password. */
     private static Stream<String> logins(LoginFile users) {
         return users.hashes().isEmpty()
                 ? Stream.of("nobody:{SHA}!")
@@ -115,7 +115,10 @@ final class TraefikSite {
                         + Quoting.yaml((one.staysAtTheHost() ? "${1}" : "") + one.to() + "${2}") + ", permanent: true");
     }
 
-    /** A resolver finds the names of a rule itself, but no pattern. */
+    /**
+     * Returns the keys of the routers' {@code tls}. A resolver finds the names in a rule itself but no patterns, so
+     * these are listed as domains.
+     */
     private String tls(NodeSettings.Traefik settings) {
         Site.Entrance entrance = service.site().entrance();
         List<String> keys = new ArrayList<>();

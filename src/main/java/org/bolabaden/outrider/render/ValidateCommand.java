@@ -11,22 +11,22 @@ import org.bolabaden.outrider.process.Commands;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * The user's own command that judges a candidate.
+ * Runs the user's {@code validate} command on a candidate.
  *
- * @param limit after which a command is killed
+ * @param limit the time after which the command is killed
  */
 record ValidateCommand(Commands commands, Duration limit) {
-    /** Begins to judge, on a thread of its own: the candidate's file must stay until the verdict is there. */
+    /** Starts the command on a thread of its own. The candidate's file must stay until the result is there. */
     CompletableFuture<ValidateResult> begin(Candidate candidate) {
         if (candidate.template().validate().isEmpty()) {
             return CompletableFuture.completedFuture(new ValidateResult.Passed());
         }
         return CompletableFuture.supplyAsync(
-                () -> judge(candidate),
+                () -> validate(candidate),
                 task -> Thread.ofVirtual().name("validate").start(task));
     }
 
-    private ValidateResult judge(Candidate candidate) {
+    private ValidateResult validate(Candidate candidate) {
         Template template = candidate.template();
         Map<String, String> environment = Map.of(
                 "OUTRIDER_CANDIDATE", candidate.file().toString(),
@@ -35,9 +35,10 @@ record ValidateCommand(Commands commands, Duration limit) {
         return switch (commands.run(words(template, candidate.file()), environment, limit)) {
             case Commands.Result.Ended ended when ended.exit() == 0 -> new ValidateResult.Passed();
             case Commands.Result.Ended ended ->
-                new ValidateResult.Refused(said(name + " ended with " + ended.exit(), ended.output(), candidate));
+                new ValidateResult.Refused(
+                        problemLines(name + " ended with " + ended.exit(), ended.output(), candidate));
             case Commands.Result.TimedOut late ->
-                new ValidateResult.Hung(said(
+                new ValidateResult.Hung(problemLines(
                         name + " did not end within " + late.limit().toMillis() / 1e3 + " s and was killed",
                         late.output(),
                         candidate));
@@ -47,7 +48,10 @@ record ValidateCommand(Commands commands, Duration limit) {
         };
     }
 
-    /** Java's words, which repeat the program. */
+    /**
+     * Returns Java's reason why a command did not start. That reason repeats the program, which is shortened as in
+     * other messages.
+     */
     static String reason(List<String> words, Commands.Result.NotStarted not) {
         return not.reason().replace(words.getFirst(), MissingPrograms.program(words));
     }
@@ -64,13 +68,13 @@ record ValidateCommand(Commands commands, Duration limit) {
         return words;
     }
 
-    private static List<String> said(String how, String output, Candidate candidate) {
-        // It may print the line that it does not like, and whoever may read the status would read it.
-        ProgramOutput said = ProgramOutput.about(candidate.text());
+    private static List<String> problemLines(String how, String output, Candidate candidate) {
+        // The command may print the line that it refuses, so secrets are hidden from the readers of the status.
+        ProgramOutput redactor = ProgramOutput.about(candidate.text());
         List<String> lines = new ArrayList<>(List.of(how));
         CandidateChecks.settledPlaces(output.lines().toList(), List.of(candidate)).stream()
                 .filter(line -> !line.isBlank())
-                .map(said::shown)
+                .map(redactor::shown)
                 .forEach(lines::add);
         return lines;
     }

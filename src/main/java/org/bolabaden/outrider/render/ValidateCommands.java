@@ -18,25 +18,28 @@ import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * The users' own judges at work: all at once, and at most one an output. A round waits a moment for those that it began. One
- * that takes longer is adjourned: the round goes on without its output, and a later one takes the verdict up. So a
- * command that hangs holds up its own output alone. A candidate that passed late is written though another text may be due by
- * then; that one is judged next, so that a slow judge of a busy output does not keep it from ever being written.
+ * Runs the user's validate commands in parallel, at most one for each output. A round waits a moment for the commands
+ * that it started. If one takes longer, the round goes on without its output, and a later round takes up the result. So
+ * a command that hangs holds up only its own output.
+ *
+ * <p>A candidate that passed late is written even if another text is due by then, which is checked next. Otherwise an
+ * output that changes often would never be written under a slow command.
  */
 final class ValidateCommands {
-    // Most judges take some hundredths of a second; it is what the other outputs of a round may lose by one that hangs.
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    // Most validate commands take some hundredths of a second. One that hangs delays the round's other outputs by this
+    // much.
+    private static final Duration ROUND_WAIT = Duration.ofSeconds(1);
 
     private final ValidateCommand validation;
     private final Runnable lateVerdict;
-    private final Map<Path, ValidateRun> adjourned = new LinkedHashMap<>();
-    // Whose judge was late the last time is not waited for.
+    private final Map<Path, ValidateRun> postponed = new LinkedHashMap<>();
+    // A round does not wait for the outputs whose validate command was slow the last time.
     private final Set<Path> slow = ConcurrentHashMap.newKeySet();
 
     /**
-     * Nothing runs yet.
+     * Creates the runner without starting a command.
      *
-     * @param lateVerdict is run when the verdict of an adjourned trial is there, on any thread
+     * @param lateVerdict is run, on any thread, when a postponed command has its result
      */
     ValidateCommands(ValidateCommand validation, Runnable lateVerdict) {
         this.validation = validation;
@@ -49,7 +52,7 @@ final class ValidateCommands {
         CompletableFuture<ValidateResult> verdict = validation
                 .begin(ValidateRun.candidate(due, file))
                 .whenComplete((found, fault) -> {
-                    if (System.nanoTime() - from > PATIENCE.toNanos()) {
+                    if (System.nanoTime() - from > ROUND_WAIT.toNanos()) {
                         slow.add(output);
                     } else {
                         slow.remove(output);
@@ -58,70 +61,72 @@ final class ValidateCommands {
         return new ValidateRun(due, file, verdict);
     }
 
-    /** Waits for the verdicts, but not for long. */
-    void await(List<ValidateRun> trials) {
-        CompletableFuture<?>[] verdicts = trials.stream()
-                .filter(trial -> !slow.contains(trial.output()))
+    /** Waits a moment for the results of the validate commands. */
+    void await(List<ValidateRun> runs) {
+        CompletableFuture<?>[] verdicts = runs.stream()
+                .filter(run -> !slow.contains(run.output()))
                 .map(ValidateRun::verdict)
                 .toArray(CompletableFuture<?>[]::new);
         try {
-            CompletableFuture.allOf(verdicts).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException | ExecutionException told) {
-            // Whoever looks at the verdicts sees which is missing, or what its fault was.
+            CompletableFuture.allOf(verdicts).get(ROUND_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException ignored) {
+            // The caller sees in each result whether it is missing or has failed.
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Leaves it to a later round. Its candidate stays for the judge. */
-    void adjourn(ValidateRun trial) {
-        adjourned.put(trial.output(), trial);
-        var _ = trial.verdict().whenComplete((found, fault) -> lateVerdict.run());
+    /** Leaves a running validate command to a later round. Its candidate's file stays for the command. */
+    void adjourn(ValidateRun run) {
+        postponed.put(run.output(), run);
+        var _ = run.verdict().whenComplete((found, fault) -> lateVerdict.run());
     }
 
-    /** Whether this template's output waits for its judge, or for the round after its verdict. */
+    /**
+     * Returns true if this template's output waits for its validate command, or for the round after that command's end.
+     */
     boolean pending(Template template) {
-        ValidateRun trial = adjourned.get(template.output());
-        return trial != null && trial.template().equals(template);
+        ValidateRun run = postponed.get(template.output());
+        return run != null && run.template().equals(template);
     }
 
-    /** The adjourned ones whose verdict is there; they are no longer adjourned. */
+    /** Removes and returns the postponed commands that have their result. */
     List<ValidateRun> resumed() {
         List<ValidateRun> ended = new ArrayList<>();
-        for (ValidateRun trial : List.copyOf(adjourned.values())) {
-            if (trial.verdict().isDone()) {
-                adjourned.remove(trial.output());
-                ended.add(trial);
+        for (ValidateRun run : List.copyOf(postponed.values())) {
+            if (run.verdict().isDone()) {
+                postponed.remove(run.output());
+                ended.add(run);
             }
         }
         return ended;
     }
 
-    /** Drops those of other templates than these: what they judge is not wanted any more. */
+    /** Drops the postponed commands of all other templates, whose candidates are no longer wanted. */
     void retain(List<Template> templates) {
         Set<Template> wanted = Set.copyOf(templates);
-        for (ValidateRun trial : List.copyOf(adjourned.values())) {
-            if (!wanted.contains(trial.template())) {
-                adjourned.remove(trial.output());
-                discard(trial.file());
+        for (ValidateRun run : List.copyOf(postponed.values())) {
+            if (!wanted.contains(run.template())) {
+                postponed.remove(run.output());
+                discard(run.file());
             }
         }
     }
 
-    /** Blocks until every adjourned trial has its verdict: at most as long as a judge may take. */
+    /** Blocks until every postponed command has its result, at most for a command's time limit. */
     void awaitAll() {
         try {
-            CompletableFuture.allOf(adjourned.values().stream()
+            CompletableFuture.allOf(postponed.values().stream()
                             .map(ValidateRun::verdict)
                             .toArray(CompletableFuture<?>[]::new))
                     .join();
         } catch (CompletionException fault) {
-            // The round that takes it up reports it.
+            // The round that takes up the command's result reports its failure.
         }
     }
 
     boolean anyPending() {
-        return !adjourned.isEmpty();
+        return !postponed.isEmpty();
     }
 
     Duration limit() {
@@ -132,7 +137,7 @@ final class ValidateCommands {
         try {
             file.close();
         } catch (IOException readOnly) {
-            // No proxy reads its name, and the next writing removes it.
+            // A leftover candidate does no harm: no proxy reads its name, and the next write removes it.
         }
     }
 }

@@ -2,25 +2,25 @@ package org.bolabaden.outrider.render;
 
 import java.util.List;
 
-/** What the user's own command holds of a candidate. */
+/** The result of the user's validate command for a candidate. */
 sealed interface ValidateResult {
-    /** It may replace its output; there may be no such command. */
+    /** The candidate may replace its output. That is also the result if no command is configured. */
     record Passed() implements ValidateResult {}
 
     /**
-     * It may not.
+     * The command refused the candidate.
      *
-     * @param problems what is wrong, one line each
+     * @param problems one line for each problem
      */
     record Refused(List<String> problems) implements ValidateResult {}
 
     /**
-     * The command was killed before it had judged: that says more of the command than of the candidate.
+     * The command was killed at its time limit, which says more about the command than about the candidate.
      *
-     * @param problems how it came to that, one line each
+     * @param problems the lines that describe it
      */
     record Hung(List<String> problems) implements ValidateResult {}
 
-    /** This program is stopping, and nobody knows. */
+    /** Outrider is stopping, so the command's result is unknown. */
     record Unknown() implements ValidateResult {}
 }

@@ -6,11 +6,11 @@ import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * A candidate before the user's own judge.
+ * One run of the user's validate command on a candidate.
  *
- * @param due what it is to replace
- * @param file the candidate beside its output
- * @param verdict when it is there
+ * @param due the output that the candidate is to replace
+ * @param file the candidate's file beside its output
+ * @param verdict completes with the command's result
  */
 record ValidateRun(OutputAction.Due due, AtomicFile.Pending file, CompletableFuture<ValidateResult> verdict) {
     Template template() {

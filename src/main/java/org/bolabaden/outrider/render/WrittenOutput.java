@@ -6,11 +6,11 @@ import org.bolabaden.outrider.registry.NodeSettings.Template;
 /**
  * An output whose file is as rendered, so that its proxy may read it.
  *
- * @param rendered what the file has
- * @param before what we remembered before this round
- * @param after what we remember now, but for what the proxy makes of it
- * @param replaced what the file had before; empty: there was none, or nothing was written
- * @param now whether it was written in this round
+ * @param rendered the file's text
+ * @param before the output's record before this round
+ * @param after its record now, apart from the result of the reload
+ * @param replaced the file's previous content; empty if there was none or nothing was written
+ * @param now true if the file was written in this round
  */
 record WrittenOutput(
         RenderedOutput rendered, OutputRecord before, OutputRecord after, Optional<FileContent> replaced, boolean now) {
@@ -18,12 +18,12 @@ record WrittenOutput(
         return rendered.template();
     }
 
-    /** Whether somebody reloads its proxy at all. */
+    /** Returns true if Outrider reloads this output's proxy at all. */
     boolean reloadable() {
         return rendered.proxy() == Proxy.HAPROXY || !template().reload().isEmpty();
     }
 
-    /** Whether its proxy must read it anew. */
+    /** Returns true if the proxy must read this output anew. */
     boolean needsReload() {
         return reloadable() && !rendered.liveIn(after);
     }
