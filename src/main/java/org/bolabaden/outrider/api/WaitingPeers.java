@@ -48,7 +48,10 @@ class WaitingPeers {
         Waiting one = new Waiting(vertx.getOrCreateContext(), next);
         waiting.add(one);
         // After it is among them: news that come right now are told to it.
-        if (knows(request.getHeader("If-None-Match"), discovery.own(), discovery.vouched())) {
+        if (knows(
+                request.getHeader("If-None-Match"),
+                discovery.own(),
+                discovery.vouching().routes())) {
             vertx.setTimer(millis, over -> goOn(one));
         } else {
             goOn(one);

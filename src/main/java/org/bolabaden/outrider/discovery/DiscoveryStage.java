@@ -1,7 +1,6 @@
 package org.bolabaden.outrider.discovery;
 
 import io.vertx.core.Vertx;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,17 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.passthrough.PassThrough;
 import org.bolabaden.outrider.discovery.passthrough.PassedName;
 import org.bolabaden.outrider.discovery.passthrough.PassedOffers;
-import org.bolabaden.outrider.discovery.ways.HopProof;
-import org.bolabaden.outrider.discovery.ways.KnownHops;
-import org.bolabaden.outrider.discovery.ways.LinkWatch;
-import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
@@ -38,8 +32,8 @@ import org.bolabaden.outrider.registry.Stage;
 import org.bolabaden.outrider.traefik.TraefikPoller;
 
 /**
- * Keeps the configuration that runs: the user's files, and a service for what any node's Traefik has from labels. Without
- * {@code discovery:} in watcher.yaml it is the files' own, and nothing here works.
+ * Keeps the running configuration: the user's files, and a service for each route that any node's Traefik has from labels. Without
+ * {@code discovery:} in watcher.yaml, the running configuration is that of the files, and this stage starts no thread.
  */
 public final class DiscoveryStage implements Stage, CauseSource {
     private static final Duration PACE = Duration.ofSeconds(1);
@@ -47,53 +41,40 @@ public final class DiscoveryStage implements Stage, CauseSource {
 
     private final Supplier<Configuration> files;
     private final InstantSource clock;
-    private final KnownOffers disk;
-    private final StateFile kept;
-    private final EventSink events;
     private final TraefikPoller traefik;
-    private final OwnOffers offers;
+    private final Worker worker;
+    private final OwnerWatch owners;
+    private final FleetOffers fleet;
     private final HopProver prover;
+    private final OwnOffers offers;
+    private final NodeLinks links;
     private final PassedNames passed;
-    private final NodeAuthorities authorities = new NodeAuthorities();
     private final SharedChallenges challenges;
+    private final MergedConfiguration merged;
+    private final AuthoritiesCopy authorities = new AuthoritiesCopy();
+    private final MoveWatch moves = new MoveWatch();
     private final DrainedContainers drained =
             new DrainedContainers(() -> running().registry());
-    private final SilentNodes silent = new SilentNodes();
-    private final MoveWatch moves = new MoveWatch();
-    private final OwnerWatch owners;
     private final LastResult<DiscoveryStatus> status = new LastResult<>();
-    private final Worker worker;
-    private volatile Supplier<Map<NodeName, Optional<NodeOffers>>> heard = Map::of;
-    private volatile Supplier<NodeContact> contact = () -> NodeContact.UNKNOWN;
-    private volatile HeardClaims claims;
-    private volatile Runnable changed = () -> {};
-    private volatile Consumer<BackendId> check = backend -> {};
-    private volatile Runnable news = () -> {};
-    private volatile DiscoveredState merged;
-    private volatile Optional<String> authoritiesFault = Optional.empty();
-    private volatile EdgeCheckPace pace = new EdgeCheckPace(Map.of());
-    private volatile Map<NodeName, NodeOffers> offersByNode;
-    private volatile List<WatchedBackend> watched = List.of();
-    private volatile Runnable watcher = () -> {};
-    private final Vouching vouching = new Vouching();
+    private final LastResult<HopChoices> challengeChoices = new LastResult<>();
 
-    // Of the worker.
-    private final LinkWatch links;
-    private Map<NodeName, NodeOffers> written;
-    private List<Object> claimsMadeOf = List.of();
-    private final LastResult<HopChoices> latestChoices = new LastResult<>();
-    private final LastResult<Set<NodeName>> peers = new LastResult<>();
-    private final LastResult<Map<NodeName, LinkWatch.Other>> linked = new LastResult<>();
-    private final LastResult<HopChoices> mergedChoices = new LastResult<>();
-    private boolean working;
-    private boolean awaiting = true;
+    private volatile Supplier<Map<NodeName, Optional<NodeOffers>>> peerOffers = Map::of;
+    private volatile Supplier<NodeContact> contact = () -> NodeContact.UNKNOWN;
+    private volatile Consumer<BackendId> checkSoon = backend -> {};
+    private volatile Runnable configurationListener = () -> {};
+    private volatile Runnable newsListener = () -> {};
+    private volatile Runnable watchedListener = () -> {};
+    private final Vouching vouching = new Vouching(() -> newsListener.run());
+
+    private boolean started;
+    private boolean awaitingNodes = true;
 
     /**
-     * Knows what an earlier process knew, and asks nobody yet.
+     * Restores what an earlier process knew. Asks neither Traefik nor a peer yet.
      *
-     * @param files what the user's files say, now
+     * @param files returns the configuration of the user's files
      * @param traefik reads this node's Traefik
-     * @param visitors the loop on which the public is answered
+     * @param visitors the event loop that answers public requests
      */
     public DiscoveryStage(
             Supplier<Configuration> files,
@@ -102,14 +83,10 @@ public final class DiscoveryStage implements Stage, CauseSource {
             Vertx visitors,
             EventSink events,
             InstantSource clock) {
-        this.challenges = new SharedChallenges(visitors);
         this.files = files;
-        this.events = events;
+        this.traefik = traefik;
         this.clock = clock;
-        this.disk = KnownOffers.in(stateDirectory);
-        this.kept =
-                new StateFile(events, "after a restart, services of nodes that are out of reach would not be known");
-        this.written = read(events);
+        this.challenges = new SharedChallenges(visitors);
         Configuration now = files.get();
         NodeName self = now.registry().nameOf(now.settings().node());
         this.worker = new Worker(
@@ -120,23 +97,17 @@ public final class DiscoveryStage implements Stage, CauseSource {
                 this::turn,
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
         this.owners = new OwnerWatch(stateDirectory, events, clock, worker::wake);
-        this.offersByNode = owners.underPresentName(self, written);
-        this.prover = new HopProver(files, () -> offersByNode, stateDirectory, worker::wake, events);
-        this.offers = new OwnOffers(
-                Optional.ofNullable(offersByNode.get(self)),
-                () -> prover.known().resolved(),
-                this::offered,
-                clock);
-        this.links = new LinkWatch(offers.links());
-        this.traefik = traefik;
-        PassedOffers told = Optional.ofNullable(offersByNode.get(self))
-                .map(NodeOffers::passed)
-                .orElse(PassedOffers.NONE);
-        this.passed =
-                new PassedNames(new PassThrough(stateDirectory, told, worker::wake, events, clock), this::offered);
+        this.fleet = new FleetOffers(stateDirectory, events, restored -> owners.underPresentName(self, restored));
+        this.prover = new HopProver(files, fleet::byNode, stateDirectory, worker::wake, events);
+        Optional<NodeOffers> restored = Optional.ofNullable(fleet.byNode().get(self));
+        this.offers = new OwnOffers(restored, () -> prover.known().resolved(), this::onOwnOffersChanged, clock);
+        this.links = new NodeLinks(offers);
+        PassedOffers restoredNames = restored.map(NodeOffers::passed).orElse(PassedOffers.NONE);
+        this.passed = new PassedNames(
+                new PassThrough(stateDirectory, restoredNames, worker::wake, events, clock), this::onOwnOffersChanged);
         traefik.discoverWith(
                 (config, version, edge, running, tlsChallenge) -> {
-                    // First, so that no offer of this node lacks its TCP routers.
+                    // The TCP routers come first, so that no offer of this node lacks them.
                     passed.take(config, edge, running, prover.known().resolved());
                     offers.take(config, version, edge, running, tlsChallenge);
                 },
@@ -144,153 +115,115 @@ public final class DiscoveryStage implements Stage, CauseSource {
                     drained.look(api);
                     passed.through().ask(api);
                 });
-        this.merged = merge(now, known(now), Optional.empty());
-
-        this.claims = RouteClaims.heard(now.settings(), now.registry(), merged.known(), clock.instant());
-    }
-
-    private Map<NodeName, NodeOffers> read(EventSink events) {
-        try {
-            return disk.read();
-        } catch (IOException unreadable) {
-            events.emit(Event.warn("state_unreadable")
-                    .reason(unreadable.getMessage() + "; services of labels are known once the nodes answer"));
-            return Map.of();
-        }
+        this.merged = new MergedConfiguration(files, this::known, events, clock);
     }
 
     /**
-     * To be called before the start.
+     * Connects this stage to the others. Call it before the start.
      *
-     * @param peers what those say of their Traefiks that were heard; empty: one that does not tell
-     * @param follower is run after the running configuration changed because of them, and may take its time
+     * @param peers returns the offers of each peer that answered; empty for a peer that answered without offers
+     * @param follower is run after offers changed the running configuration, and may block
      * @param checker has a backend checked soon
      */
     public void connect(
             Supplier<Map<NodeName, Optional<NodeOffers>>> peers, Runnable follower, Consumer<BackendId> checker) {
-        check = checker;
-        heard = peers;
-        changed = follower;
+        checkSoon = checker;
+        peerOffers = peers;
+        configurationListener = follower;
     }
 
-    /** To be called before the start: tells which of the other Outriders are heard. */
+    /** Sets the source that says which peers answer. Call it before the start. */
     public void watchNodes(Supplier<NodeContact> peers) {
         contact = peers;
     }
 
-    /** What the nodes claim by Traefik's labels. The same object until that changes. */
-    public HeardClaims claims() {
-        return claims;
-    }
-
-    @Override
-    public List<Cause> causes(Instant now) {
-        return Stream.concat(owners.causes(merged, now).stream(), moves.causes(now).stream())
-                .toList();
-    }
-
-    /** Has Traefik asked about these, as far as they are containers of this node. */
+    /** Sets the source of the drained backends. Traefik is asked about those that are containers of this node. */
     public void watchDrained(Supplier<Set<BackendId>> backends) {
         drained.connect(backends);
     }
 
-    /** Of each of them, whether it still gets visitors. */
-    public Map<BackendId, Boolean> drainedServing() {
-        return drained.serving();
+    /** Sets the listener that is run when this node has news for its peers. The listener must not block. */
+    public void onNews(Runnable listener) {
+        newsListener = listener;
     }
 
-    /** Has that run as soon as this node has something else to tell the others; on a thread that it must not hold. */
-    public void onNews(Runnable told) {
-        news = told;
+    /** Sets the listener that is run whenever {@link #watched} may have changed. Call it before the start. */
+    public void onWatched(Runnable listener) {
+        watchedListener = listener;
     }
 
-    private void offered() {
-        news.run();
-        worker.wake();
-    }
-
-    /** What runs now. Blocks for a moment after the files changed. */
-    public Configuration running() {
-        Configuration now = files.get();
-        DiscoveredState last = merged;
-        return last.files().equals(now) ? last.running() : follow(now).running();
-    }
-
-    private synchronized DiscoveredState follow(Configuration now) {
-        if (!merged.files().equals(now)) {
-            merged = merge(now, known(now), Optional.of(merged));
-        }
-        return merged;
-    }
-
-    /** Without its copy of the authorities HAProxy would refuse its whole file, so there is no PROXY hop then. */
-    private SharedServices.Known known(Configuration now) {
-        NodeMoves moved = moves.follow(now, offersByNode, prover.known(), clock.instant());
-        KnownHops hops = moved.hops();
-        return new SharedServices.Known(
-                moved.offers(),
-                offers.seen().containers(),
-                authoritiesFault.isEmpty() ? hops : hops.withoutKey(),
-                authorities.text(now.settings()),
-                MoveWatch.states(moved, owners.dead()));
-    }
-
-    private DiscoveredState merge(Configuration now, SharedServices.Known known, Optional<DiscoveredState> before) {
-        DiscoveredState next = DiscoveredState.of(now, known, before, clock.instant());
-        pace = EdgeCheckPace.of(
-                next.shared().routes(),
-                now.registry().discovery(),
-                now.registry().nameOf(now.settings().node()));
-        watched = WatchedBackend.all(next.shared(), known.containers());
-        return next;
-    }
-
-    /** The containers for which no check is written. */
-    public List<WatchedBackend> watched() {
-        return watched;
-    }
-
-    /** Has that run whenever {@link #watched} may have changed; to be called before the start. */
-    public void onWatched(Runnable told) {
-        watcher = told;
-    }
-
-    /** The keys of this node's routes whose containers it vouches for to the others. */
-    public Set<String> vouched() {
-        return vouching.routes();
-    }
-
-    /** Tells the others at once. Never blocks. */
-    public void vouch(Set<String> routes) {
-        vouching.found(routes);
-        news.run();
-    }
-
-    /** Vouches for no route of those hosts, whose requests this node's Traefik gives to another router. The peers then ask the names. */
-    public void misrouted(Set<String> hosts) {
-        if (vouching.misrouted(hosts)) {
-            news.run();
-        }
-    }
-
-    /** Something was heard from a peer. Never blocks; any thread. */
+    /** Tells this stage that a peer sent a report. Never blocks, and any thread may call it. */
     public void heard() {
         worker.wake();
     }
 
+    /** Returns the running configuration. Blocks for a moment after the files changed. */
+    public Configuration running() {
+        return merged.running();
+    }
+
+    /** Returns the names that the nodes claim by Traefik's labels: the same object until a claim changes. */
+    public HeardClaims claims() {
+        return merged.claims();
+    }
+
+    /** Returns the discovered backends for which the user wrote no check. */
+    public List<WatchedBackend> watched() {
+        return merged.watched();
+    }
+
+    /** Returns the least time between two checks of a healthy backend, or empty if its own interval holds. Never blocks. */
+    public Optional<Duration> pace(BackendId backend) {
+        return merged.pace(backend);
+    }
+
+    public Vouching vouching() {
+        return vouching;
+    }
+
+    /** Returns for each drained container of this node whether Traefik still sends it visitors. */
+    public Map<BackendId, Boolean> drainedServing() {
+        return drained.serving();
+    }
+
+    /** Returns this node's offers to its peers, or empty if discovery is off or Traefik was not read yet. */
+    public Optional<NodeOffers> own() {
+        return files.get().settings().discovery().flatMap(wanted -> ownOffers());
+    }
+
+    /** Returns the latest offers of every node, this one included. */
+    public Map<NodeName, NodeOffers> told() {
+        return fleet.byNode();
+    }
+
+    /** Returns the state of each name that any node passes through. */
+    public List<PassedName> passed() {
+        return isOff() ? List.of() : passed.through().names();
+    }
+
+    /** Returns the node that relays this node's requests for the given one, or empty if they go there directly. */
+    public Optional<NodeName> detour(NodeName node) {
+        return Optional.ofNullable(offers.links().detours().get(node));
+    }
+
+    /** Returns what gets a request such as {@code example.org/api} at this node, or empty if no router takes it. */
+    public Optional<RequestTaker> taker(String asked) {
+        return new RequestRouters(merged.state(), offers.seen().home(), AskedRequest.of(asked)).taker();
+    }
+
     /**
-     * Whether a node was not heard yet, nor by an earlier process, or its name is not resolved yet. A file made now would take its names
-     * from visitors.
+     * Returns true if neither this process nor an earlier one has heard a peer, or if a peer's name is not resolved yet. A file
+     * that is rendered now would lack that peer's routes.
      */
     public boolean awaitsNodes() {
         Configuration now = files.get();
         if (now.settings().discovery().isEmpty()) {
             return false;
         }
-        SharedServices.Known known = merged.known();
+        SharedServices.Known known = merged.state().known();
         Set<NodeName> answered = new HashSet<>(known.offers().keySet());
-        heard.get().forEach((node, said) -> {
-            if (said.isEmpty()) {
+        peerOffers.get().forEach((node, offered) -> {
+            if (offered.isEmpty()) {
                 answered.add(node);
             }
         });
@@ -301,113 +234,96 @@ public final class DiscoveryStage implements Stage, CauseSource {
                         .containsAll(PeerEdges.names(now.settings(), now.registry(), known.offers()));
     }
 
-    /** What this node tells the others of its Traefik; empty: nothing. */
-    public Optional<NodeOffers> own() {
-        return files.get().settings().discovery().flatMap(wanted -> ownOffers());
-    }
-
-    private Optional<NodeOffers> ownOffers() {
-        return offers.seen().offers().map(own -> own.with(passed.through().offers()));
-    }
-
-    /** What becomes of each name that is passed through, here or elsewhere. */
-    public List<PassedName> passed() {
-        return files.get().settings().discovery().isEmpty()
-                ? List.of()
-                : passed.through().names();
-    }
-
-    /** What each node said last of its Traefik, this one too. */
-    public Map<NodeName, NodeOffers> told() {
-        return offersByNode;
-    }
-
-    /** The node by way of which this node passes on requests for that one; empty: it sends them straight there. */
-    public Optional<NodeName> detour(NodeName node) {
-        return Optional.ofNullable(offers.links().detours().get(node));
-    }
-
-    /** What gets a request for {@code example.org/api} at this node; empty: no router takes it. */
-    public Optional<RequestTaker> taker(String asked) {
-        return new RequestRouters(merged, offers.seen().home(), AskedRequest.of(asked)).taker();
-    }
-
-    /** What an operator may see of it. */
+    /** Returns what {@code outrider discovered} shows. */
     public DiscoveryStatus status() {
-        if (files.get().settings().discovery().isEmpty()) {
+        if (isOff()) {
             return DiscoveryStatus.OFF;
         }
         List<String> faults = Stream.of(
                         challenges.fault(),
                         prover.fault(),
-                        authoritiesFault,
+                        authorities.fault(),
                         passed.through().fault())
                 .flatMap(Optional::stream)
                 .toList();
-        DiscoveredState state = merged;
+        DiscoveredState state = merged.state();
         List<AtHome> home = passed.home(offers.seen().home());
         Optional<String> fault = traefik.fault();
         Optional<EdgeAdvice> advice = offers.advice();
         return status.of(List.of(state, home, fault, advice, faults), () -> state.status(home, fault, advice, faults));
     }
 
-    /** The least time between two checks of a healthy backend; empty: its own interval. Quick. */
-    public Optional<Duration> pace(BackendId backend) {
-        return Optional.ofNullable(pace.least().get(backend.service()));
+    @Override
+    public List<Cause> causes(Instant now) {
+        return Stream.concat(owners.causes(merged.state(), now).stream(), moves.causes(now).stream())
+                .toList();
     }
 
+    private boolean isOff() {
+        return files.get().settings().discovery().isEmpty();
+    }
+
+    private Optional<NodeOffers> ownOffers() {
+        return offers.seen().offers().map(own -> own.with(passed.through().offers()));
+    }
+
+    private void onOwnOffersChanged() {
+        newsListener.run();
+        worker.wake();
+    }
+
+    /** Collects the input of a merge. */
+    private SharedServices.Known known(Configuration now) {
+        NodeMoves moved = moves.follow(now, fleet.byNode(), prover.known(), clock.instant());
+        return new SharedServices.Known(
+                moved.offers(),
+                offers.seen().containers(),
+                authorities.usable(moved.hops()),
+                authorities.text(now.settings()),
+                MoveWatch.states(moved, owners.dead()));
+    }
+
+    /** One round of the worker. Returns the pause until the next round. */
     private Duration turn() {
         Configuration now = files.get();
         if (now.settings().discovery().isPresent()) {
-            offers.tell(links.look(linked.of(List.of(choices()), () -> choices().linked())));
-            Map<NodeName, NodeOffers> latest = latest(now);
-            if (!latest.equals(offersByNode)) {
-                offersByNode = latest;
-                prover.worker().wake();
-            }
-            offers.followNames();
-            keepAuthorities(now.settings());
-            // Before the file: Traefik asks for a certificate as soon as it has a name.
-            shareChallenges(now.settings());
-            owners.look(merged, contact.get());
-            boolean other = followClaims(files.get());
-            other |= remerge(files.get());
-            watcher.run();
-            // Before the other routers: these refuse what a wildcard would serve without a client certificate.
-            passed.follow(now, choices());
-            // The first files wait for the nodes, and only a new plan ends that wait.
-            boolean lastAnswered = awaiting && !awaitsNodes();
-            awaiting &= !lastAnswered;
-            if (other || lastAnswered) {
-                changed.run();
-            }
-            // After visitors have what is new: a disk may take its time.
-            owners.tell(merged);
-            if (!latest.equals(written) || kept.isBehind()) {
-                written = latest;
-                kept.write(() -> disk.write(latest));
-            }
+            gather(now);
+            apply(now);
+            // Saving comes last, so that a slow disk does not delay new routes.
+            owners.tell(merged.state());
+            fleet.save();
         } else {
             passed.through().withdraw(now.settings().templates());
         }
         return links.pause();
     }
 
-    /** Returns true if a name has passed between Traefik's labels and Outrider's own, whose services come with the files. */
-    private boolean followClaims(Configuration now) {
-        SharedServices.Known known = known(now);
-        List<Object> input = List.of(now, known);
-        if (!input.equals(claimsMadeOf) || claims.claims().stream().anyMatch(claim -> !claim.runs())) {
-            claimsMadeOf = input;
-            HeardClaims next = RouteClaims.heard(now.settings(), now.registry(), known, clock.instant());
-            claims = next.equals(claims) ? claims : next;
+    private void gather(Configuration now) {
+        links.look(merged.choices());
+        if (fleet.update(now, peerOffers.get(), ownOffers(), clock.instant())) {
+            prover.worker().wake();
         }
-        return !files.get().equals(now);
+        offers.followNames();
+        authorities.update(now.settings(), prover.known());
+        // Challenges are shared before the routers are written: Traefik asks for a certificate as soon as it has a
+        // name.
+        shareChallenges(now.settings());
+        owners.look(merged.state(), contact.get());
     }
 
-    private HopChoices choices() {
-        DiscoveredState state = merged;
-        return mergedChoices.of(List.of(state), state::choices);
+    private void apply(Configuration now) {
+        boolean changed = merged.updateClaims(files.get());
+        changed |= merged.update(files.get(), checkSoon);
+        watchedListener.run();
+        // The TCP routers are written first: they refuse what a wildcard router would serve without a client
+        // certificate.
+        passed.follow(now, merged.choices());
+        // The first rendering waits for all nodes, and only a new plan ends that wait.
+        boolean lastAnswered = awaitingNodes && !awaitsNodes();
+        awaitingNodes &= !lastAnswered;
+        if (changed || lastAnswered) {
+            configurationListener.run();
+        }
     }
 
     private void shareChallenges(NodeSettings settings) {
@@ -416,73 +332,31 @@ public final class DiscoveryStage implements Stage, CauseSource {
                         settings,
                         found.edge(),
                         own,
-                        latestChoices
-                                .of(
-                                        List.of(files.get(), offersByNode, prover.known()),
-                                        () -> HopChoices.of(
-                                                settings, files.get().registry(), offersByNode, prover.known()))
-                                .offers()
-                                .values())));
+                        latestChoices(settings).offers().values())));
     }
 
-    private void keepAuthorities(NodeSettings settings) {
-        try {
-            if (prover.known().proofs().values().stream().anyMatch(HopProof::carries)) {
-                NodeAuthorities.keepCopy(settings, authorities.text(settings));
-            }
-            authoritiesFault = Optional.empty();
-        } catch (IOException failed) {
-            authoritiesFault =
-                    Optional.of("there is no PROXY hop, since HAProxy cannot be given the authorities of the nodes'"
-                            + " certificates: " + failed.getMessage());
-        }
-    }
-
-    /** Returns true if the running configuration has changed. */
-    private synchronized boolean remerge(Configuration now) {
-        DiscoveredState before = merged;
-        SharedServices.Known known = known(now);
-        if (before.isOf(now, known)) {
-            return false;
-        }
-        merged = merge(now, known, Optional.of(before));
-        RouteEvents.between(before.shared().routes(), merged.shared().routes()).forEach(events::emit);
-        HopEvents.between(before.hops(), merged.hops()).forEach(events::emit);
-        merged.movedSince(before).forEach(check);
-        return !merged.running().equals(before.running());
-    }
-
-    /** Returns each node's latest offers, including those restored from disk. */
-    private Map<NodeName, NodeOffers> latest(Configuration now) {
-        Map<NodeName, NodeOffers> all = new TreeMap<>(offersByNode);
-        all.keySet()
-                .retainAll(peers.of(
-                        List.of(now),
-                        () -> PeerList.of(now.settings(), now.registry()).keySet()));
-        heard.get()
-                .forEach((node, said) -> silent.holding(node, said, Optional.ofNullable(all.get(node)), clock.instant())
-                        .ifPresentOrElse(held -> all.put(node, held), () -> all.remove(node)));
-        ownOffers()
-                .ifPresent(held -> all.put(now.registry().nameOf(now.settings().node()), held));
-        return all;
+    /** Returns how each node is reached by the latest offers, which are not merged yet. */
+    private HopChoices latestChoices(NodeSettings settings) {
+        return challengeChoices.of(
+                List.of(files.get(), fleet.byNode(), prover.known()),
+                () -> HopChoices.of(settings, files.get().registry(), fleet.byNode(), prover.known()));
     }
 
     @Override
     public synchronized void configure(Configuration running) {
-        if (!working && running.settings().discovery().isPresent()) {
-            working = true;
-            worker.start();
-            prover.worker().start();
-            passed.through().worker().start();
+        if (!started && running.settings().discovery().isPresent()) {
+            started = true;
+            ownWorkers().forEach(Worker::start);
         }
     }
 
     @Override
     public Stream<Heartbeat> heartbeats() {
-        return Stream.of(
-                worker.heartbeat(),
-                prover.worker().heartbeat(),
-                passed.through().worker().heartbeat());
+        return ownWorkers().map(Worker::heartbeat);
+    }
+
+    private Stream<Worker> ownWorkers() {
+        return Stream.of(worker, prover.worker(), passed.through().worker());
     }
 
     @Override

@@ -4,37 +4,52 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The routes that this node vouches for: their containers are healthy, and its Traefik leads to them. Safe for use by
- * several threads.
+ * The routes that this node vouches for to its peers: their containers are healthy, and its Traefik leads to them. A peer checks a
+ * route by its host name only if the owner does not vouch for it. Safe for use by several threads, and never blocks.
  */
-final class Vouching {
-    private Set<String> well = Set.of();
+public final class Vouching {
+    private final Runnable changed;
+    private Set<String> healthy = Set.of();
     private Set<String> misrouted = Set.of();
     private volatile Set<String> routes = Set.of();
 
-    /** The keys of those routes. */
-    Set<String> routes() {
+    /**
+     * Vouches for nothing yet.
+     *
+     * @param changed tells the peers
+     */
+    Vouching(Runnable changed) {
+        this.changed = changed;
+    }
+
+    /** Returns the keys of the routes. */
+    public Set<String> routes() {
         return routes;
     }
 
-    /** The containers of the routes with these keys are well. */
-    synchronized void found(Set<String> keys) {
-        well = keys;
-        combine();
+    /** Sets the keys of the routes whose containers are healthy. */
+    public void healthy(Set<String> keys) {
+        synchronized (this) {
+            healthy = keys;
+            combine();
+        }
+        changed.run();
     }
 
-    /** Traefik does not lead to the containers of these hosts. Returns true if that is news. */
-    synchronized boolean misrouted(Set<String> hosts) {
-        if (hosts.equals(misrouted)) {
-            return false;
+    /** Sets the hosts whose requests this node's Traefik gives to another router than their container's. */
+    public void misrouted(Set<String> hosts) {
+        synchronized (this) {
+            if (hosts.equals(misrouted)) {
+                return;
+            }
+            misrouted = hosts;
+            combine();
         }
-        misrouted = hosts;
-        combine();
-        return true;
+        changed.run();
     }
 
     private void combine() {
-        routes = well.stream()
+        routes = healthy.stream()
                 .filter(key -> !misrouted.contains(OfferedRoute.hostOf(key)))
                 .collect(Collectors.toUnmodifiableSet());
     }

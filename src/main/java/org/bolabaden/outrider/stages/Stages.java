@@ -182,7 +182,7 @@ public record Stages(
                 RemainingSessionsCounter.of(drains.inForce(), running.registry(), this::busy),
                 peers.fleet());
         return report.offering(discovery.own(), containers.own(), deadProxies())
-                .vouching(discovery.vouched())
+                .vouching(discovery.vouching().routes())
                 .holding(certificates.report())
                 .publishing(editions.edition());
     }

@@ -213,7 +213,7 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     private void publish() {
-        discovery.vouch(Set.copyOf(vouched));
+        discovery.vouching().healthy(Set.copyOf(vouched));
         publisher.run();
     }
 

@@ -1,0 +1,40 @@
+package org.bolabaden.outrider.discovery;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.bolabaden.outrider.discovery.ways.HopProof;
+import org.bolabaden.outrider.discovery.ways.KnownHops;
+import org.bolabaden.outrider.registry.NodeSettings;
+
+/** Keeps HAProxy's copy of {@code discovery.ca_file} up to date while a PROXY hop needs it. Safe for use by several threads. */
+final class AuthoritiesCopy {
+    private final NodeAuthorities authorities = new NodeAuthorities();
+    private volatile Optional<String> fault = Optional.empty();
+
+    /** Returns the certificates as PEM text, or an empty text without a {@code ca_file}. */
+    String text(NodeSettings settings) {
+        return authorities.text(settings);
+    }
+
+    void update(NodeSettings settings, KnownHops hops) {
+        try {
+            if (hops.proofs().values().stream().anyMatch(HopProof::carries)) {
+                NodeAuthorities.keepCopy(settings, authorities.text(settings));
+            }
+            fault = Optional.empty();
+        } catch (IOException failed) {
+            fault = Optional.of("there is no PROXY hop, since HAProxy cannot be given the authorities of the nodes'"
+                    + " certificates: " + failed.getMessage());
+        }
+    }
+
+    /** Returns why the last update could not write the copy. */
+    Optional<String> fault() {
+        return fault;
+    }
+
+    /** Turns the PROXY hop off while the copy cannot be written, because HAProxy would refuse its whole file without it. */
+    KnownHops usable(KnownHops hops) {
+        return fault.isEmpty() ? hops : hops.withoutKey();
+    }
+}

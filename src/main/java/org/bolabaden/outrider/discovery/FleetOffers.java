@@ -1,0 +1,90 @@
+package org.bolabaden.outrider.discovery;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.bolabaden.outrider.files.StateFile;
+import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.PeerList;
+
+/**
+ * The latest offers of every node, this one included. They are saved, so that a restarted Outrider still serves the routes of a
+ * node that is out of reach. Any thread may read them; only discovery's worker updates and saves them.
+ */
+final class FleetOffers {
+    private final KnownOffers disk;
+    private final StateFile file;
+    private final SilentNodes silent = new SilentNodes();
+    private final LastResult<Set<NodeName>> peers = new LastResult<>();
+    private volatile Map<NodeName, NodeOffers> byNode;
+    private Map<NodeName, NodeOffers> saved;
+
+    /**
+     * Restores the offers that an earlier process saved.
+     *
+     * @param renaming moves this node's restored offers to its present name
+     */
+    FleetOffers(Path stateDirectory, EventSink events, UnaryOperator<Map<NodeName, NodeOffers>> renaming) {
+        this.disk = KnownOffers.in(stateDirectory);
+        this.file =
+                new StateFile(events, "after a restart, services of nodes that are out of reach would not be known");
+        this.saved = restore(events);
+        this.byNode = renaming.apply(saved);
+    }
+
+    private Map<NodeName, NodeOffers> restore(EventSink events) {
+        try {
+            return disk.read();
+        } catch (IOException unreadable) {
+            events.emit(Event.warn("state_unreadable")
+                    .reason(unreadable.getMessage() + "; services of labels are known once the nodes answer"));
+            return Map.of();
+        }
+    }
+
+    /** Returns the same map until an offer changes. */
+    Map<NodeName, NodeOffers> byNode() {
+        return byNode;
+    }
+
+    /**
+     * Takes over the offers that were heard, and forgets nodes that left the fleet. Returns true if an offer changed.
+     *
+     * @param heard the offers of each peer that answered; empty for a peer that answered without offers
+     * @param own this node's offers; empty until its Traefik was read
+     */
+    boolean update(
+            Configuration files, Map<NodeName, Optional<NodeOffers>> heard, Optional<NodeOffers> own, Instant now) {
+        Map<NodeName, NodeOffers> all = new TreeMap<>(byNode);
+        all.keySet()
+                .retainAll(peers.of(
+                        List.of(files),
+                        () -> PeerList.of(files.settings(), files.registry()).keySet()));
+        heard.forEach((node, offers) -> silent.holding(node, offers, Optional.ofNullable(all.get(node)), now)
+                .ifPresentOrElse(held -> all.put(node, held), () -> all.remove(node)));
+        own.ifPresent(offers -> all.put(files.registry().nameOf(files.settings().node()), offers));
+        if (all.equals(byNode)) {
+            return false;
+        }
+        byNode = all;
+        return true;
+    }
+
+    /** Writes the offers to disk if they changed, or if the last write failed. */
+    void save() {
+        Map<NodeName, NodeOffers> latest = byNode;
+        if (!latest.equals(saved) || file.isBehind()) {
+            saved = latest;
+            file.write(() -> disk.write(latest));
+        }
+    }
+}
