@@ -6,39 +6,23 @@ import io.vertx.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
-import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.certificates.CertificateStage;
-import org.bolabaden.outrider.certificates.edge.EdgeWatch;
-import org.bolabaden.outrider.certificates.order.AccountProofs;
-import org.bolabaden.outrider.certificates.order.AuthorityClock;
 import org.bolabaden.outrider.certificates.order.OrderStage;
 import org.bolabaden.outrider.discovery.DiscoveryStage;
-import org.bolabaden.outrider.distribution.DistributionStage;
 import org.bolabaden.outrider.distribution.editions.EditionStage;
-import org.bolabaden.outrider.dns.update.PublicRecords;
 import org.bolabaden.outrider.docker.ContainerStage;
-import org.bolabaden.outrider.drain.ClockSteps;
-import org.bolabaden.outrider.drain.DrainStage;
 import org.bolabaden.outrider.frontdoor.FrontDoorStage;
 import org.bolabaden.outrider.haproxy.EarlierRelease;
-import org.bolabaden.outrider.haproxy.HaproxyMetrics;
 import org.bolabaden.outrider.haproxy.HaproxyStage;
 import org.bolabaden.outrider.health.BackendHealth;
-import org.bolabaden.outrider.health.HealthTracker;
-import org.bolabaden.outrider.health.HealthTracker.Judgement;
 import org.bolabaden.outrider.health.VerdictChange;
-import org.bolabaden.outrider.health.WitnessChecker;
 import org.bolabaden.outrider.history.HistoryStage;
 import org.bolabaden.outrider.notify.send.DeliveryCounts;
 import org.bolabaden.outrider.notify.send.MessageSender;
@@ -55,69 +39,38 @@ import org.bolabaden.outrider.otlp.OtlpExport;
 import org.bolabaden.outrider.outliers.OutlierStage;
 import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.overview.CauseSource;
-import org.bolabaden.outrider.peers.CheckSharingStage;
 import org.bolabaden.outrider.peers.PeerContact;
 import org.bolabaden.outrider.peers.PeerStage;
 import org.bolabaden.outrider.peers.SealedFetch;
 import org.bolabaden.outrider.plan.HealthEventReporter;
 import org.bolabaden.outrider.plan.LatestPlan;
 import org.bolabaden.outrider.plan.PlannerThread;
-import org.bolabaden.outrider.probe.ProbeEngine;
-import org.bolabaden.outrider.probe.ProbeListener;
-import org.bolabaden.outrider.probe.ProbeMetrics;
-import org.bolabaden.outrider.probe.ProbeResult;
-import org.bolabaden.outrider.probe.RecentChecks;
-import org.bolabaden.outrider.registry.AddressRule;
-import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Stage;
 import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.registry.load.RegistryWatcher;
-import org.bolabaden.outrider.registry.running.RegistryHistory;
-import org.bolabaden.outrider.registry.running.RegistryStage;
 import org.bolabaden.outrider.registry.running.SecretFileWarnings;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.render.MissingPrograms;
-import org.bolabaden.outrider.render.OutputStage;
-import org.bolabaden.outrider.render.RenderMetrics;
-import org.bolabaden.outrider.sentinel.PrimaryStage;
 import org.bolabaden.outrider.sentinel.SentinelConnector;
 import org.bolabaden.outrider.stages.OperatorActions;
 import org.bolabaden.outrider.stages.Stages;
 import org.bolabaden.outrider.statuspage.PublicListener;
-import org.bolabaden.outrider.traefik.RunningTraefik;
-import org.bolabaden.outrider.traefik.TraefikMetrics;
 import org.bolabaden.outrider.traefik.TraefikPoller;
-import org.bolabaden.outrider.watch.ContainerWatch;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 
-/** Says which stages there are, and who hears whom; it decides nothing. */
+/** Makes the stages, group by group, connects the groups, and starts and stops them in order. It decides nothing. */
 @ApplicationScoped
 class SidecarWiring {
     private final Stages stages;
-    /** All that works, each after those that it needs until its end. */
+    /** In the order of starting. They stop in reverse, so each stage comes after those that it needs until it stops. */
     private final List<Stage> all = new ArrayList<>();
 
     private final Notifications notifications;
     private volatile List<MetricsWriter.Source> series = List.of();
-
-    /** Results of checks are judged; beside that they are remembered. */
-    private record Results(HealthTracker health, RecentChecks recent) implements ProbeListener {
-        @Override
-        public Duration onResult(Backend backend, ProbeResult result) {
-            recent.onResult(backend, result);
-            return health.onResult(backend, result);
-        }
-
-        @Override
-        public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
-            return health.oneMore(backend, failed);
-        }
-    }
 
     SidecarWiring(
             @ConfigProperty(name = "quarkus.application.version") String version,
@@ -130,240 +83,178 @@ class SidecarWiring {
         Clock clock = Clock.systemUTC();
         Launch launch = Launch.current();
         Optional<LoadedRegistry> read = launch.takeRegistry();
-        ConfigurationDirectory files = launch.files;
         NodeSettings settings = launch.settings;
-        Path state = settings.stateDir();
-        EventLog events =
-                new EventLog(new EventJson(settings.node().value()), clock, System.out, file(settings.events()));
+        String node = settings.node().value();
+        EventLog events = new EventLog(new EventJson(node), clock, System.out, file(settings.events()));
         LibraryLog.replaceStandardError(events);
-        // Before anything else can happen: what a start finds wrong is told too.
-        notifications = new Notifications(
-                settings.node().value(), new MessageSender(vertx), clock, events, new DeliveryCounts(meters));
+        // Notifications come first, so that they also report the faults that the start finds.
+        notifications = new Notifications(node, new MessageSender(vertx), clock, events, new DeliveryCounts(meters));
         notifications.follow(settings.receivers());
         Optional<OtlpExport> otlp =
                 OtlpExport.start(settings, version, events, new OtlpExport.Series(prometheus, this::series), clock);
+        boolean upgraded = EarlierRelease.ranHere(settings.stateDir());
 
-        boolean upgraded = EarlierRelease.ranHere(state);
-        DistributionStage distribution = new DistributionStage(files, state, events, clock);
-        RegistryHistory history = new RegistryHistory(files, state, events);
-        RegistryStage registry = distribution.explaining(() -> new RegistryStage(
-                files, history, clock, events, new RegistryStage.Start(settings, read, launch.force)));
-        distribution.connect(() -> reload(false));
-        ContainerStage containers = new ContainerStage(registry::running, state, events, clock);
-        TraefikPoller poller = new TraefikPoller(containers::running, events);
-        DiscoveryStage discovery = new DiscoveryStage(containers::running, poller, state, readers, events, clock);
-        Supplier<Registry> services = () -> discovery.running().registry();
-        Supplier<NodeSettings> now = () -> discovery.running().settings();
+        StageContext context = new StageContext(settings, clock, events, meters, vertx, readers);
+        ConfigurationStages configuration = ConfigurationStages.of(context, launch, read);
         PlannerThread planner = new PlannerThread(events);
         LatestPlan planned = new LatestPlan();
-
-        WitnessChecker witnesses = new WitnessChecker(events, discovery::running);
-        HealthTracker health = new HealthTracker(
-                Judgement.of(settings.healthChecks()),
-                clock,
-                () -> ThreadLocalRandom.current().nextDouble(),
-                this::onVerdict,
-                witnesses);
-        ProbeMetrics probes = new ProbeMetrics(meters);
-        RecentChecks recentChecks = new RecentChecks();
-        AddressRule addresses = AddressRule.of(now, services);
-        ContainerWatch watch = new ContainerWatch(discovery, health, new Results(health, recentChecks), probes);
-        ProbeEngine engine = ProbeEngine.start(
-                ProbeDefaults.settings(
-                        settings.node(), services, settings.healthChecks().maxConcurrent(), addresses),
-                watch,
-                events);
-        witnesses.connect(health, engine);
-        CheckSharingStage sharing = new CheckSharingStage(vertx, health, engine, discovery::running);
-        health.setCheckPacing(sharing.orWhileUp(discovery::pace));
-
-        PrimaryStage primaries = new PrimaryStage(sentinels, state, events, clock);
-        primaries.connect(addresses, planner::replan);
-        PeerStage peers = new PeerStage(vertx, state, events, clock);
-        watch.connect(engine, () -> peers.fleet().vouched(), peers::publishSoon);
-        DrainStage drains = new DrainStage(
-                state, settings.node(), peers::fleet, events, clock, new ClockSteps(clock, System::nanoTime));
-        HealthEventReporter healthEvents = new HealthEventReporter(events, services, drains::inForce, health, clock);
-        PublicRecords records = new PublicRecords(
-                new PublicRecords.Seams(
-                        settings.node().value(),
-                        () -> drains.inForce().ofNode(name -> services.get().isSelf(name, settings.node())),
-                        () -> peers.fleet().lost(),
-                        () -> peers.fleet().members().size() + 1),
-                vertx,
-                System.getenv(),
-                events,
-                clock,
-                meters);
-
-        HaproxyMetrics haproxyMetrics =
-                new HaproxyMetrics(meters, plan -> otlp.ifPresent(export -> export.proven(plan)));
-        HaproxyFeedback feedback = new HaproxyFeedback(this::stages, engine, haproxyMetrics);
-        Optional<HaproxyStage> haproxy = HaproxyStage.of(
-                settings,
-                events,
-                new HaproxyStage.Listeners(
-                        haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback::onTrafficErrors));
-        haproxy.ifPresent(stage -> haproxyMetrics.driven(meters));
-        haproxy.filter(stage -> upgraded).ifPresent(stage -> stage.applier().upgraded());
-
-        AuthorityClock certificateTime = new AuthorityClock(clock);
-        EditionStage editions = new EditionStage(
-                files,
-                registry,
-                distribution::isByPeers,
-                new SealedFetch(vertx, peers, now),
-                this::reloadAfter,
-                events);
-        CertificateStage certificates = new CertificateStage(
-                new SealedFetch(vertx, peers, now),
-                () -> haproxy.flatMap(HaproxyStage::actual)
-                        .map(actual -> actual.worker().pid()),
-                events,
-                certificateTime);
-        OrderStage orders = new OrderStage(
-                certificates,
-                new AccountProofs(account ->
-                        peers.token().proofOfAccount(now.get().peers().tokenFile(), account)),
-                discovery::own,
-                state,
-                readers,
-                events,
-                certificateTime);
-        certificates.orderBy(orders);
-        certificates.onNews(peers::publishSoon);
-        peers.watchCertificates(certificates::heard);
-        EdgeWatch edgeCertificates = new EdgeWatch(certificates, events, clock);
-        records.watchCertificates(edgeCertificates::unservedRecords);
-
-        RunningTraefik traefik =
-                RunningTraefik.following(poller, () -> containers.running().settings(), this::onRoutersChanged, events);
-        TraefikMetrics traefikMetrics = new TraefikMetrics(
-                () -> now.get().traefik().metrics(),
-                () -> services.get().services().keySet(),
-                events);
-        OutlierStage outliers = new OutlierStage(
-                new OutlierStage.Inputs(
-                        planned::plan,
-                        health::of,
-                        () -> haproxy.flatMap(HaproxyStage::responses),
-                        traefikMetrics::responses,
-                        traefikMetrics::readSoon,
-                        poller::running,
-                        engine::probeOnce),
-                planner::replan,
-                events);
-        OutputStage outputs = new OutputStage(
-                ProxyOutputs.outputs(
-                        settings,
-                        haproxy.map(HaproxyStage::applier),
-                        events,
-                        new RenderMetrics(meters),
-                        haproxyMetrics,
-                        traefik),
-                events,
-                plan -> haproxy.ifPresent(stage -> stage.applier().filesWritten(plan)),
-                traefik);
-        RegistryWatcher watcher = new RegistryWatcher(
-                () -> Stream.concat(registry.watched().stream(), outputs.templates(now.get()))
-                        .collect(Collectors.toSet()),
-                this::onFilesChanged,
-                distribution::settleTime,
-                events);
-
-        HistoryStage past = new HistoryStage(state, settings.node().value(), () -> stages().sample(), events, clock);
+        CheckStages checks = CheckStages.of(context, configuration, this::onVerdict);
+        FleetStages fleet = FleetStages.of(context, configuration, checks, sentinels, planner::replan);
+        ProxyStages proxies =
+                ProxyStages.of(context, configuration, checks.engine(), fleet.primaries(), otlp, this::stages);
+        proxies.haproxy()
+                .filter(stage -> upgraded)
+                .ifPresent(stage -> stage.applier().upgraded());
+        CertificateStages certificates = CertificateStages.of(context, configuration, fleet, proxies.haproxy());
         stages = new Stages(
                 version,
                 clock.instant(),
                 events,
-                distribution,
-                editions,
-                registry,
-                containers,
-                discovery,
-                recentChecks,
-                sharing,
-                health,
-                healthEvents,
-                primaries,
-                peers,
-                certificates,
-                edgeCertificates,
-                drains,
-                records,
+                configuration.distribution(),
+                editions(context, launch.files, configuration, fleet.peers()),
+                configuration.registry(),
+                configuration.containers(),
+                configuration.discovery(),
+                checks.recent(),
+                checks.sharing(),
+                checks.health(),
+                new HealthEventReporter(
+                        events, configuration::services, fleet.drains()::inForce, checks.health(), clock),
+                fleet.primaries(),
+                fleet.peers(),
+                certificates.shared(),
+                certificates.served(),
+                fleet.drains(),
+                fleet.records(),
                 planner,
                 planned,
-                outputs,
-                haproxy,
-                traefik,
-                traefikMetrics,
-                outliers,
-                past,
+                proxies.outputs(),
+                proxies.haproxy(),
+                proxies.traefik(),
+                proxies.traefikMetrics(),
+                outliers(configuration.poller(), checks, proxies, planned, planner::replan, events),
+                new HistoryStage(settings.stateDir(), node, () -> stages().sample(), events, clock),
                 otlp,
                 this::causes,
                 this::series,
                 this::heartbeats);
+        connect(checks);
+
+        prometheus.sample(StageMetrics.sampled(stages, proxies.traefikMetrics(), certificates.orders(), meters));
+        StageMetrics.register(stages, checks.engine(), meters);
+        series = StageMetrics.series(stages, proxies.traefikMetrics());
+        listInOrder(context, configuration.poller(), checks, proxies.feedback(), certificates.orders());
+    }
+
+    private EditionStage editions(
+            StageContext context, ConfigurationDirectory files, ConfigurationStages configuration, PeerStage peers) {
+        return new EditionStage(
+                files,
+                configuration.registry(),
+                configuration.distribution()::isByPeers,
+                new SealedFetch(context.vertx(), peers, configuration::settings),
+                this::reloadAfter,
+                context.events());
+    }
+
+    private static OutlierStage outliers(
+            TraefikPoller poller,
+            CheckStages checks,
+            ProxyStages proxies,
+            LatestPlan planned,
+            Runnable replan,
+            EventLog events) {
+        return new OutlierStage(
+                new OutlierStage.Inputs(
+                        planned::plan,
+                        checks.health()::of,
+                        () -> proxies.haproxy().flatMap(HaproxyStage::responses),
+                        proxies.traefikMetrics()::responses,
+                        proxies.traefikMetrics()::readSoon,
+                        poller::running,
+                        checks.engine()::probeOnce),
+                replan,
+                events);
+    }
+
+    /** Connects the stages that need a stage which is made after them. */
+    private void connect(CheckStages checks) {
+        PeerStage peers = stages.peers();
+        ContainerStage containers = stages.containers();
+        DiscoveryStage discovery = stages.discovery();
+        stages.distribution().connect(() -> reload(false));
         peers.connect(
-                planner::replan,
+                stages.planner()::replan,
                 () -> {
                     containers.heard();
                     discovery.heard();
-                    watch.heard();
+                    checks.watch().heard();
                 },
                 stages::report,
                 discovery::running,
-                sharing,
-                service -> primaries.offeredAt(service, services.get()));
+                checks.sharing(),
+                service -> stages.primaries().offeredAt(service, stages.services()));
         containers.connect(() -> peers.fleet().containers(), this::onDiscovered);
-        discovery.connect(() -> peers.fleet().offers(), this::onDiscovered, engine::probeSoon);
+        discovery.connect(() -> peers.fleet().offers(), this::onDiscovered, checks.engine()::probeSoon);
         discovery.watchNodes(() -> PeerContact.of(peers.fleet()));
         containers.competeWith(discovery::claims);
         discovery.watchDrained(stages::drained);
-        peers.watchDrains(drains::inForce);
+        peers.watchDrains(stages.drains()::inForce);
+    }
 
-        prometheus.sample(StageMetrics.sampled(stages, traefikMetrics, orders, meters));
-        StageMetrics.register(stages, engine, meters);
-        series = StageMetrics.series(stages, traefikMetrics);
-
+    private void listInOrder(
+            StageContext context,
+            TraefikPoller poller,
+            CheckStages checks,
+            HaproxyFeedback feedback,
+            OrderStage orders) {
         all.add(new YoungHeap());
-        haproxy.ifPresent(all::add);
-        all.addAll(List.of(outputs, health, healthEvents, primaries, feedback, recentChecks, engine, watch, witnesses));
-        haproxy.map(HaproxyStage::passiveChecks).ifPresent(all::add);
-        all.addAll(List.of(
-                records,
-                poller,
-                traefikMetrics,
-                outliers,
-                new FrontDoorStage(
-                        new FrontDoorStage.Inputs(
-                                planned::get,
-                                outputs::statuses,
-                                poller,
-                                () -> stages().actual().isPresent(),
-                                discovery::misrouted),
-                        events),
-                distribution,
-                editions,
-                peers,
-                certificates,
-                edgeCertificates,
-                containers,
-                discovery,
-                orders,
-                Chore.retryWrites(
-                        vertx, List.of(drains::retryFailedWrite, peers::retryFailedWrite, registry::retryFailedWrite)),
-                new SecretFileWarnings(state, events),
-                watcher,
-                past,
-                Chore.releasePages(vertx),
-                new PublicListener(readers, past, events)));
+        stages.haproxy().ifPresent(all::add);
+        all.addAll(List.of(stages.outputs(), checks.health(), stages.healthEvents(), stages.primaries(), feedback));
+        all.addAll(List.of(checks.recent(), checks.engine(), checks.watch(), checks.witnesses()));
+        stages.haproxy().map(HaproxyStage::passiveChecks).ifPresent(all::add);
+        all.addAll(List.of(stages.records(), poller, stages.traefikMetrics(), stages.outliers(), frontDoor(poller)));
+        all.addAll(List.of(stages.distribution(), stages.editions(), stages.peers()));
+        all.addAll(List.of(stages.certificates(), stages.edgeCertificates()));
+        all.addAll(List.of(stages.containers(), stages.discovery(), orders));
+        all.add(Chore.retryWrites(
+                context.vertx(),
+                List.of(
+                        stages.drains()::retryFailedWrite,
+                        stages.peers()::retryFailedWrite,
+                        stages.registry()::retryFailedWrite)));
+        all.add(new SecretFileWarnings(context.stateDirectory(), context.events()));
+        all.addAll(List.of(registryWatcher(), stages.history(), Chore.releasePages(context.vertx())));
+        all.add(new PublicListener(context.readers(), stages.history(), context.events()));
+    }
+
+    private FrontDoorStage frontDoor(TraefikPoller poller) {
+        return new FrontDoorStage(
+                new FrontDoorStage.Inputs(
+                        stages.planned()::get,
+                        stages.outputs()::statuses,
+                        poller,
+                        () -> stages.actual().isPresent(),
+                        stages.discovery().vouching()::misrouted),
+                stages.events());
+    }
+
+    private RegistryWatcher registryWatcher() {
+        return new RegistryWatcher(
+                () -> Stream.concat(
+                                stages.registry().watched().stream(),
+                                stages.outputs().templates(stages.settings()))
+                        .collect(Collectors.toSet()),
+                this::onFilesChanged,
+                stages.distribution()::settleTime,
+                stages.events());
     }
 
     private static Optional<EventFile> file(NodeSettings.Events wanted) {
         return wanted.file().map(path -> new EventFile(path, wanted.maxSize(), wanted.keep()));
     }
 
-    /** Begins the work. */
+    /** Starts the stages, and has the first plan made. */
     synchronized void start(PlanLoop planning) {
         planning.start();
         Configuration running = stages.running();
@@ -379,7 +270,7 @@ class SidecarWiring {
         stages.events().emit(Event.info("started").reason(running.registry() + ", configuration loaded"));
     }
 
-    /** Ends the work and leaves the proxies as they are. */
+    /** Stops the stages. The proxies keep their last state. */
     void stop() {
         stages.events().emit(Event.info("stopping").reason("the proxies keep their last state"));
         all.reversed().forEach(Stage::close);
@@ -389,9 +280,9 @@ class SidecarWiring {
     }
 
     /**
-     * Reads the user's files anew, and has all go by what they say.
+     * Reads the user's files again, and configures every stage with them.
      *
-     * @param force however much of what runs they take away
+     * @param force accepts the files even if they remove most of the running services
      */
     synchronized void reload(boolean force) {
         if (stages.registry().reload(force).isPresent()) {
@@ -400,7 +291,7 @@ class SidecarWiring {
         }
     }
 
-    /** No load sees some of the files that are written and not the others. Their writer says whether to force them. */
+    /** Writes files and loads them under one lock, so that no load sees only some of them. {@code write} returns whether to force the load. */
     private synchronized void reloadAfter(BooleanSupplier write) {
         reload(write.getAsBoolean());
     }
@@ -420,10 +311,6 @@ class SidecarWiring {
         stages.distribution().reconsider();
         stages.editions().reconsider();
         reload(false);
-        stages.outputs().look();
-    }
-
-    private void onRoutersChanged() {
         stages.outputs().look();
     }
 
@@ -452,14 +339,14 @@ class SidecarWiring {
         return series;
     }
 
-    /** What the stages that are a {@link CauseSource} find wrong. */
+    /** Returns the faults that the stages report as a {@link CauseSource}. */
     private List<Cause> causes(Instant now) {
         return all.stream()
                 .flatMap(stage -> stage instanceof CauseSource source ? source.causes(now).stream() : Stream.empty())
                 .toList();
     }
 
-    /** The threads of the stages, each with its signs of life. */
+    /** Returns the heartbeat of each thread of the stages. */
     private Stream<Heartbeat> heartbeats() {
         return Stream.concat(
                 Stream.of(stages.planner().heartbeat()), all.stream().flatMap(Stage::heartbeats));

@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.sidecar;
+
+import java.util.Optional;
+import org.bolabaden.outrider.certificates.CertificateStage;
+import org.bolabaden.outrider.certificates.edge.EdgeWatch;
+import org.bolabaden.outrider.certificates.order.AccountProofs;
+import org.bolabaden.outrider.certificates.order.AuthorityClock;
+import org.bolabaden.outrider.certificates.order.OrderStage;
+import org.bolabaden.outrider.haproxy.HaproxyStage;
+import org.bolabaden.outrider.peers.PeerStage;
+import org.bolabaden.outrider.peers.SealedFetch;
+
+/** The stages that share certificates between the nodes, order them, and watch which ones the proxies serve. */
+record CertificateStages(CertificateStage shared, OrderStage orders, EdgeWatch served) {
+
+    static CertificateStages of(
+            StageContext context,
+            ConfigurationStages configuration,
+            FleetStages fleet,
+            Optional<HaproxyStage> haproxy) {
+        PeerStage peers = fleet.peers();
+        AuthorityClock authorityClock = new AuthorityClock(context.clock());
+        CertificateStage shared = new CertificateStage(
+                new SealedFetch(context.vertx(), peers, configuration::settings),
+                () -> haproxy.flatMap(HaproxyStage::actual)
+                        .map(actual -> actual.worker().pid()),
+                context.events(),
+                authorityClock);
+        OrderStage orders = new OrderStage(
+                shared,
+                new AccountProofs(account -> peers.token()
+                        .proofOfAccount(configuration.settings().peers().tokenFile(), account)),
+                configuration.discovery()::own,
+                context.stateDirectory(),
+                context.readers(),
+                context.events(),
+                authorityClock);
+        shared.orderBy(orders);
+        shared.onNews(peers::publishSoon);
+        peers.watchCertificates(shared::heard);
+        EdgeWatch served = new EdgeWatch(shared, context.events(), context.clock());
+        fleet.records().watchCertificates(served::unservedRecords);
+        return new CertificateStages(shared, orders, served);
+    }
+}

@@ -1,0 +1,73 @@
+package org.bolabaden.outrider.sidecar;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import org.bolabaden.outrider.health.HealthTracker;
+import org.bolabaden.outrider.health.HealthTracker.Judgement;
+import org.bolabaden.outrider.health.VerdictChange;
+import org.bolabaden.outrider.health.WitnessChecker;
+import org.bolabaden.outrider.peers.CheckSharingStage;
+import org.bolabaden.outrider.probe.ProbeEngine;
+import org.bolabaden.outrider.probe.ProbeListener;
+import org.bolabaden.outrider.probe.ProbeMetrics;
+import org.bolabaden.outrider.probe.ProbeResult;
+import org.bolabaden.outrider.probe.RecentChecks;
+import org.bolabaden.outrider.registry.AddressRule;
+import org.bolabaden.outrider.registry.Backend;
+import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.watch.ContainerWatch;
+
+/** The stages that check backends and judge their health. */
+record CheckStages(
+        AddressRule addresses,
+        ProbeEngine engine,
+        ContainerWatch watch,
+        HealthTracker health,
+        RecentChecks recent,
+        WitnessChecker witnesses,
+        CheckSharingStage sharing) {
+
+    /** Hands each result to the list of recent checks, and to the health tracker. */
+    private record Results(HealthTracker health, RecentChecks recent) implements ProbeListener {
+        @Override
+        public Duration onResult(Backend backend, ProbeResult result) {
+            recent.onResult(backend, result);
+            return health.onResult(backend, result);
+        }
+
+        @Override
+        public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+            return health.oneMore(backend, failed);
+        }
+    }
+
+    static CheckStages of(StageContext context, ConfigurationStages configuration, Consumer<VerdictChange> onVerdict) {
+        NodeSettings settings = context.settings();
+        WitnessChecker witnesses = new WitnessChecker(context.events(), configuration::running);
+        HealthTracker health = new HealthTracker(
+                Judgement.of(settings.healthChecks()),
+                context.clock(),
+                () -> ThreadLocalRandom.current().nextDouble(),
+                onVerdict,
+                witnesses);
+        ProbeMetrics probes = new ProbeMetrics(context.meters());
+        RecentChecks recent = new RecentChecks();
+        AddressRule addresses = AddressRule.of(configuration::settings, configuration::services);
+        ContainerWatch watch =
+                new ContainerWatch(configuration.discovery(), health, new Results(health, recent), probes);
+        ProbeEngine engine = ProbeEngine.start(
+                ProbeDefaults.settings(
+                        settings.node(),
+                        configuration::services,
+                        settings.healthChecks().maxConcurrent(),
+                        addresses),
+                watch,
+                context.events());
+        witnesses.connect(health, engine);
+        CheckSharingStage sharing = new CheckSharingStage(context.vertx(), health, engine, configuration::running);
+        health.setCheckPacing(sharing.orWhileUp(configuration.discovery()::pace));
+        return new CheckStages(addresses, engine, watch, health, recent, witnesses, sharing);
+    }
+}

@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.sidecar;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import org.bolabaden.outrider.dns.update.PublicRecords;
+import org.bolabaden.outrider.drain.ClockSteps;
+import org.bolabaden.outrider.drain.DrainStage;
+import org.bolabaden.outrider.observe.EventLog;
+import org.bolabaden.outrider.peers.PeerStage;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.sentinel.PrimaryStage;
+import org.bolabaden.outrider.sentinel.SentinelConnector;
+
+/** The stages that act together with other nodes: Redis primaries, peers, drains and public DNS records. */
+record FleetStages(PrimaryStage primaries, PeerStage peers, DrainStage drains, PublicRecords records) {
+
+    static FleetStages of(
+            StageContext context,
+            ConfigurationStages configuration,
+            CheckStages checks,
+            SentinelConnector sentinels,
+            Runnable replan) {
+        Path state = context.stateDirectory();
+        EventLog events = context.events();
+        Clock clock = context.clock();
+        NodeName self = context.settings().node();
+        PrimaryStage primaries = new PrimaryStage(sentinels, state, events, clock);
+        primaries.connect(checks.addresses(), replan);
+        PeerStage peers = new PeerStage(context.vertx(), state, events, clock);
+        checks.watch().connect(checks.engine(), () -> peers.fleet().vouched(), peers::publishSoon);
+        DrainStage drains =
+                new DrainStage(state, self, peers::fleet, events, clock, new ClockSteps(clock, System::nanoTime));
+        PublicRecords records = new PublicRecords(
+                new PublicRecords.Seams(
+                        self.value(),
+                        () -> drains.inForce()
+                                .ofNode(name -> configuration.services().isSelf(name, self)),
+                        () -> peers.fleet().lost(),
+                        () -> peers.fleet().members().size() + 1),
+                context.vertx(),
+                System.getenv(),
+                events,
+                clock,
+                context.meters());
+        return new FleetStages(primaries, peers, drains, records);
+    }
+}

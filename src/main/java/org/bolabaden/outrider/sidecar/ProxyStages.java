@@ -1,0 +1,73 @@
+package org.bolabaden.outrider.sidecar;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.haproxy.HaproxyMetrics;
+import org.bolabaden.outrider.haproxy.HaproxyStage;
+import org.bolabaden.outrider.observe.EventLog;
+import org.bolabaden.outrider.otlp.OtlpExport;
+import org.bolabaden.outrider.probe.ProbeEngine;
+import org.bolabaden.outrider.render.OutputStage;
+import org.bolabaden.outrider.render.RenderMetrics;
+import org.bolabaden.outrider.sentinel.PrimaryStage;
+import org.bolabaden.outrider.stages.Stages;
+import org.bolabaden.outrider.traefik.RunningTraefik;
+import org.bolabaden.outrider.traefik.TraefikMetrics;
+
+/**
+ * The stages that drive and observe HAProxy and Traefik.
+ *
+ * @param haproxy empty if this node drives no HAProxy
+ */
+record ProxyStages(
+        Optional<HaproxyStage> haproxy,
+        HaproxyFeedback feedback,
+        RunningTraefik traefik,
+        TraefikMetrics traefikMetrics,
+        OutputStage outputs) {
+
+    /**
+     * Makes the stages.
+     *
+     * @param stages returns all stages, once the wiring is complete
+     */
+    static ProxyStages of(
+            StageContext context,
+            ConfigurationStages configuration,
+            ProbeEngine engine,
+            PrimaryStage primaries,
+            Optional<OtlpExport> otlp,
+            Supplier<Stages> stages) {
+        EventLog events = context.events();
+        HaproxyMetrics haproxyMetrics =
+                new HaproxyMetrics(context.meters(), plan -> otlp.ifPresent(export -> export.proven(plan)));
+        HaproxyFeedback feedback = new HaproxyFeedback(stages, engine, haproxyMetrics);
+        Optional<HaproxyStage> haproxy = HaproxyStage.of(
+                context.settings(),
+                events,
+                new HaproxyStage.Listeners(
+                        haproxyMetrics, primaries::noted, feedback::onFirstSeen, feedback::onTrafficErrors));
+        haproxy.ifPresent(stage -> haproxyMetrics.driven(context.meters()));
+        RunningTraefik traefik = RunningTraefik.following(
+                configuration.poller(),
+                () -> configuration.containers().running().settings(),
+                () -> stages.get().outputs().look(),
+                events);
+        TraefikMetrics traefikMetrics = new TraefikMetrics(
+                () -> configuration.settings().traefik().metrics(),
+                () -> configuration.services().services().keySet(),
+                events);
+        OutputStage outputs = new OutputStage(
+                ProxyOutputs.outputs(
+                        context.settings(),
+                        haproxy.map(HaproxyStage::applier),
+                        events,
+                        new RenderMetrics(context.meters()),
+                        haproxyMetrics,
+                        traefik),
+                events,
+                plan -> haproxy.ifPresent(stage -> stage.applier().filesWritten(plan)),
+                traefik);
+        return new ProxyStages(haproxy, feedback, traefik, traefikMetrics, outputs);
+    }
+}
