@@ -20,24 +20,24 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Registry;
 
 /**
- * What one sidecar tells the others of itself. Immutable.
+ * What a node tells its peers about itself. Immutable.
  *
- * @param node which
- * @param software the version of Outrider
+ * @param node the node's name
+ * @param software its version of Outrider
  * @param registry the version of the registry that it serves
- * @param loaded since when it serves that one
- * @param isolated why it seems to be cut off from all others; empty: it does not
- * @param backends how many it checks
- * @param notUp those of them that it does not judge up
- * @param drains what operators said there
- * @param left what is left there of each drain that is in force there, whoever made it
+ * @param loaded when it loaded that registry
+ * @param isolated why the node seems cut off from all others; empty if it does not
+ * @param backends the number of backends that it checks
+ * @param notUp the status of each backend that it does not judge up
+ * @param drains the drains that operators made on this node
+ * @param left the sessions that remain on this node for each drain in force, made here or elsewhere
  * @param sees whether it reaches each of its peers
- * @param offers what its Traefik has for the others; empty: it does not tell
- * @param containers what others reach at ports that its containers publish
- * @param deadProxies why each of its proxies that it holds for dead is, by name
- * @param vouched the keys of its routes whose containers it watches and finds well
- * @param certificates the certificates that it holds; empty: it has no {@code certificates:}
- * @param edition the registry that it offers to its peers; empty: its distribution.yaml has not {@code method: peers}
+ * @param offers the routes that its Traefik offers to the peers; empty if it sends none
+ * @param containers the services that peers reach at ports which its containers publish
+ * @param deadProxies for each of its proxies that it considers dead, the reason
+ * @param vouched the keys of its routes whose containers it checks and finds healthy
+ * @param certificates the certificates that it holds; empty without {@code certificates:}
+ * @param edition the registry that it offers to its peers; empty unless distribution.yaml has {@code method: peers}
  */
 public record NodeReport(
         NodeName node,
@@ -63,7 +63,7 @@ public record NodeReport(
         sees = Map.copyOf(sees);
     }
 
-    /** One that tells nothing of its Traefik. */
+    /** A report without offers, containers, dead proxies, certificates and edition. */
     public NodeReport(
             NodeName node,
             String software,
@@ -95,103 +95,43 @@ public record NodeReport(
     }
 
     /**
-     * Whether it goes by that registry: by another one it may not know a backend at all. Of what labels brought it may not have
-     * heard yet, or never will; then the number differs.
+     * Returns true if the node serves the given registry. With another registry it may not know a backend at all. A node can also
+     * have the same files and lack a discovered backend, so the numbers of backends are compared too.
      */
     boolean isOf(Registry other) {
         return registry.equals(other.files())
                 && (!other.isDiscovered() || backends == other.backends().size());
     }
 
-    /** The same, with what its Traefik and its containers have for the others, and the proxies that are dead. */
+    /** Returns a copy with these offers, published services and dead proxies. */
     public NodeReport offering(Optional<NodeOffers> now, List<PublishedService> published, Map<String, String> dead) {
-        return new NodeReport(
-                node,
-                software,
-                registry,
-                loaded,
-                isolated,
-                backends,
-                notUp,
-                drains,
-                left,
-                sees,
-                now,
-                published,
-                dead,
-                vouched,
-                certificates,
-                edition);
+        return NodeReportCopy.of(this, copy -> {
+            copy.offers = now;
+            copy.containers = published;
+            copy.deadProxies = dead;
+        });
     }
 
-    /** The same, with the certificates that it holds. */
+    /** Returns a copy with these certificates. */
     public NodeReport holding(Optional<CertificateReport> held) {
-        return new NodeReport(
-                node,
-                software,
-                registry,
-                loaded,
-                isolated,
-                backends,
-                notUp,
-                drains,
-                left,
-                sees,
-                offers,
-                containers,
-                deadProxies,
-                vouched,
-                held,
-                edition);
+        return NodeReportCopy.of(this, copy -> copy.certificates = held);
     }
 
-    /** The same, with the edition of the registry that it offers. */
+    /** Returns a copy with this edition of the registry. */
     public NodeReport publishing(Optional<Edition> offered) {
-        return new NodeReport(
-                node,
-                software,
-                registry,
-                loaded,
-                isolated,
-                backends,
-                notUp,
-                drains,
-                left,
-                sees,
-                offers,
-                containers,
-                deadProxies,
-                vouched,
-                certificates,
-                offered);
+        return NodeReportCopy.of(this, copy -> copy.edition = offered);
     }
 
-    /** The same, with the routes that it vouches for. */
+    /** Returns a copy that vouches for these routes. */
     public NodeReport vouching(Set<String> routes) {
-        return new NodeReport(
-                node,
-                software,
-                registry,
-                loaded,
-                isolated,
-                backends,
-                notUp,
-                drains,
-                left,
-                sees,
-                offers,
-                containers,
-                deadProxies,
-                routes,
-                certificates,
-                edition);
+        return NodeReportCopy.of(this, copy -> copy.vouched = routes);
     }
 
     /**
-     * What a node says of itself.
+     * Makes this node's report.
      *
-     * @param loaded since when it serves that registry
-     * @param health what it judges; a backend of which nothing is judged yet is unverified
+     * @param loaded when the node loaded the registry
+     * @param health the health of each backend; a backend that is missing here is reported as unverified
      */
     public static NodeReport of(
             NodeName node,
@@ -231,85 +171,41 @@ public record NodeReport(
     }
 
     /**
-     * The same, as it is worth telling many: of the backends that this node observes alone, without what the store shows by
-     * itself, and with sessions in round numbers, so that it changes seldom.
+     * Returns the copy for the peers' store, which changes seldom. It has only the backends that this node observes, and rounded
+     * numbers of sessions. It omits which peers are reached, since the store shows that itself.
      */
     public NodeReport forMany(CheckAssignment duties) {
         Map<BackendId, Verdict.Status> observed = new HashMap<>(notUp);
         observed.keySet().removeIf(backend -> !duties.observes(backend));
         Map<DrainId, RemainingSessions> rounded = new HashMap<>();
         left.forEach((drain, one) -> rounded.put(drain, one.rounded()));
-        return new NodeReport(
-                node,
-                software,
-                registry,
-                loaded,
-                isolated,
-                backends,
-                observed,
-                drains,
-                rounded,
-                Map.of(),
-                offers,
-                containers,
-                deadProxies,
-                vouched,
-                certificates,
-                edition);
+        return NodeReportCopy.of(this, copy -> {
+            copy.notUp = observed;
+            copy.left = rounded;
+            copy.sees = Map.of();
+        });
     }
 
     /**
-     * The same, with the ends of its drains by this node's clock.
+     * Returns a copy of a peer's report in which the drains end by this node's clock.
      *
-     * @param earlier what this method made of the node's last report
+     * @param earlier this method's result for the peer's previous report
      */
     NodeReport heardAt(Instant now, Optional<NodeReport> earlier) {
         return with(drains.heardAt(now, earlier.map(NodeReport::drains).orElse(LocalDrains.NONE)));
     }
 
-    /** The same as it is passed on: with the time by which the ends of its drains go here. */
+    /** Returns a copy to send on. It carries this node's time, so that the receiver can convert the ends of the drains. */
     public NodeReport toldAt(Instant now) {
         return with(drains.toldAt(now));
     }
 
     private NodeReport with(LocalDrains other) {
-        return new NodeReport(
-                node,
-                software,
-                registry,
-                loaded,
-                isolated,
-                backends,
-                notUp,
-                other,
-                left,
-                sees,
-                offers,
-                containers,
-                deadProxies,
-                vouched,
-                certificates,
-                edition);
+        return NodeReportCopy.of(this, copy -> copy.drains = other);
     }
 
-    /** The same, of the node by the name that is known here. */
+    /** Returns a copy under the name that this node's registry gives the peer. */
     NodeReport of(NodeName known) {
-        return new NodeReport(
-                known,
-                software,
-                registry,
-                loaded,
-                isolated,
-                backends,
-                notUp,
-                drains,
-                left,
-                sees,
-                offers,
-                containers,
-                deadProxies,
-                vouched,
-                certificates,
-                edition);
+        return NodeReportCopy.of(this, copy -> copy.node = known);
     }
 }
