@@ -15,34 +15,34 @@ import org.bolabaden.outrider.process.Commands;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of a check: due, its name resolved, a connection free, exchanged, reported, due again. Confined to the loop's
- * thread.
+ * Takes each check through its steps: it becomes due, its name is resolved, it waits for a free connection, it runs, its result
+ * is reported, and it is scheduled again. Only the probe loop's thread may use this class.
  */
 final class CheckScheduler {
-    /** Starts in one turn of the loop: what is in flight wants its bytes read in between. */
+    /** The most checks that start in one turn of the loop, so that running checks get their bytes read in between. */
     private static final int BURST = 64;
 
     private final CheckSchedule roster;
     private final DueQueue<TimedTask> deadlines = new DueQueue<>();
     private final ConcurrencyLimit sockets;
     private final ConcurrencyLimit processes = new ConcurrencyLimit(CommandCheck.MOST);
-    /** Why checks wait, if that is for the limit of open files and not for {@code max_concurrent}. */
+    /** The message for waiting checks, if the limit of open files is lower than {@code max_concurrent}. */
     private final Optional<String> fewDescriptors;
 
-    private final ProbeLoop host;
+    private final ProbeLoop loop;
     private final CheckNames names;
     private final ResultDispatcher reports;
     private final ResourceLimits limits;
     private final Commands commands;
 
     /**
-     * None yet.
+     * Makes a scheduler without checks.
      *
-     * @param resolver of the names that are connected to
+     * @param resolver resolves the host names of the backends
      */
     CheckScheduler(
             int maxConcurrent,
-            ProbeLoop host,
+            ProbeLoop loop,
             Resolver resolver,
             ProxiedNames proxied,
             Commands commands,
@@ -53,8 +53,8 @@ final class CheckScheduler {
         this.fewDescriptors = budget < maxConcurrent
                 ? Optional.of("the limit of open files leaves room for " + budget + " checks at once, and more are due")
                 : Optional.empty();
-        this.host = host;
-        this.names = new CheckNames(resolver, proxied, deadlines, host::now, this);
+        this.loop = loop;
+        this.names = new CheckNames(resolver, proxied, deadlines, loop::now, this);
         this.reports = reports;
         this.limits = limits;
         this.commands = commands;
@@ -69,7 +69,7 @@ final class CheckScheduler {
         return sockets.taken() + processes.taken();
     }
 
-    /** How long nothing needs to be done unless a socket gets ready, in nanoseconds; at most {@code longest}. */
+    /** Returns how many nanoseconds the loop may sleep unless a socket gets ready; at most {@code longest}. */
     long idle(long now, long longest) {
         long idle = longest;
         ScheduledCheck due = roster.first();
@@ -83,12 +83,12 @@ final class CheckScheduler {
         return Math.max(0, processes.idle(now, sockets.idle(now, idle)));
     }
 
-    /** Gives everything under way as much longer as we ourselves stood still. */
+    /** Extends the deadlines of the running checks by the time for which this process stood still. */
     void extendDeadlines(long nanos) {
         deadlines.postpone(nanos);
     }
 
-    /** Ends what took too long, then starts what is due. To be called after all ready bytes were read. */
+    /** Times out the late checks, then starts those that are due. Call it after all ready bytes were read. */
     void run(long now) {
         for (TimedTask late = deadlines.poll(now); late != null; late = deadlines.poll(now)) {
             late.onTimeout(now);
@@ -110,7 +110,7 @@ final class CheckScheduler {
             connect(target);
         }
         for (ScheduledCheck next = processes.next(now); next != null; next = processes.next(now)) {
-            CommandCheck execution = new CommandCheck(next, now, commands, host::post, this::ended);
+            CommandCheck execution = new CommandCheck(next, now, commands, loop::post, this::ended);
             begun(execution, now);
             execution.start();
         }
@@ -133,7 +133,7 @@ final class CheckScheduler {
         return delay.isPresent();
     }
 
-    /** An exchange is over; null: it passed. */
+    /** Reports the end of an exchange. {@code failure} is null if the check passed. */
     void ended(CheckConnection exchange, @Nullable FailureReason failure) {
         deadlines.remove(exchange);
         ScheduledCheck target = exchange.target;
@@ -154,7 +154,7 @@ final class CheckScheduler {
         }
         deadlines.remove(execution);
         target.underWay = null;
-        long now = host.now();
+        long now = loop.now();
         if (ExternalCommand.overburdened(result)) {
             processes.refused(target, now);
             limits.met("cannot start a process", now);
@@ -173,39 +173,39 @@ final class CheckScheduler {
                                 ExternalCommand.said(target.plan.command().words(), result))));
     }
 
-    /** Takes the deadline off while work of our own runs; returns what was left of it. */
+    /** Suspends the deadline while Outrider itself computes. Returns the nanoseconds that were left. */
     long suspend(CheckConnection exchange) {
         deadlines.remove(exchange);
-        return exchange.at() - host.now();
+        return exchange.at() - loop.now();
     }
 
     void resume(CheckConnection exchange, long left) {
         if (exchange.target.underWay == exchange) {
-            deadlines.schedule(exchange, host.now() + left);
+            deadlines.schedule(exchange, loop.now() + left);
             exchange.ready();
         }
     }
 
-    /** Strikes that soon, or sooner if that is its deadline anyway. */
+    /** Moves the deadline to {@code nanos} from now, unless it is earlier already. */
     void hasten(CheckConnection exchange, long nanos) {
-        long at = host.now() + nanos;
+        long at = loop.now() + nanos;
         if (at - exchange.at() < 0) {
             deadlines.schedule(exchange, at);
         }
     }
 
-    /** Strikes then, or later if that is its deadline anyway. */
+    /** Moves the deadline to {@code at}, unless it is later already. */
     void prolong(CheckConnection exchange, long at) {
         if (at - exchange.at() > 0) {
             deadlines.schedule(exchange, at);
         }
     }
 
-    /** Goes on, on another connection; without a socket for it the whole check starts again, late. */
+    /** Continues the check on a new connection. If no socket can be opened, the whole check starts again later. */
     void reconnect(CheckConnection exchange, Prober.Source next) {
         CheckSocket channel;
         try {
-            channel = host.sockets().socket(exchange.address.orElseThrow(), false);
+            channel = loop.sockets().socket(exchange.address.orElseThrow(), false);
         } catch (IOException e) {
             abort(exchange.target);
             refused(exchange.target, e);
@@ -214,7 +214,7 @@ final class CheckScheduler {
         exchange.restart(channel, next);
     }
 
-    /** Drops a check without a result, and whatever it is part of; it is due again after an interval. */
+    /** Drops a check, and the combined check that it is part of, without a result. It is due again after an interval. */
     void drop(ScheduledCheck someTarget, long now) {
         ScheduledCheck target = someTarget.whole();
         abort(target);
@@ -222,13 +222,13 @@ final class CheckScheduler {
     }
 
     /**
-     * Checks those at once that were checked at an address which their name has lost: it may be another container's now, which
-     * passes their checks and gets their visitors. What is under way there is worth nothing.
+     * Checks a backend at once if its name no longer resolves to the address that was checked. Another container may have that
+     * address now, pass the checks and get the visitors. A check that is running at the old address is aborted.
      *
-     * @param addresses which the name has now
+     * @param addresses the present addresses of the name
      */
     void moved(String name, List<InetAddress> addresses) {
-        long now = host.now();
+        long now = loop.now();
         for (ScheduledCheck target : List.copyOf(roster.targets())) {
             boolean lost = target.plan.literal.isEmpty()
                     && target.plan.address.host().equals(name)
@@ -242,7 +242,7 @@ final class CheckScheduler {
         }
     }
 
-    /** Drops everything under way without a result; all are due again after an interval. */
+    /** Drops all running checks without a result. They are due again after an interval. */
     void restart(long now) {
         sockets.clear();
         processes.clear();
@@ -254,13 +254,13 @@ final class CheckScheduler {
         }
     }
 
-    /** Ends everything for good. */
+    /** Aborts all checks, and schedules none again. */
     void close() {
         roster.targets().forEach(roster::dropEchoes);
         roster.targets().forEach(this::abort);
     }
 
-    /** Its name has these addresses. */
+    /** Continues a check whose name was resolved to these addresses. */
     void resolved(ScheduledCheck target, List<InetAddress> addresses, long now) {
         if (addresses.size() > 1) {
             start(CombinedCheck.ofAddresses(target, addresses), now);
@@ -276,7 +276,7 @@ final class CheckScheduler {
         whole.startedAt = Instant.now();
         for (ScheduledCheck member : round.open()) {
             if (whole.underWay != round) {
-                // One of them failed at once, and that decided it.
+                // A member failed at once, which decided the combined check.
                 return;
             }
             member.dueNanos = whole.dueNanos;
@@ -290,7 +290,7 @@ final class CheckScheduler {
         }
     }
 
-    /** It knows where to connect to. */
+    /** Queues a check whose address is known. */
     void arrived(ScheduledCheck target, long now) {
         if (!target.plan.parts.isEmpty()) {
             start(CombinedCheck.ofParts(target), now);
@@ -304,7 +304,7 @@ final class CheckScheduler {
         }
     }
 
-    /** Its name has no address, for the reason that the word of the {@link Resolver} says. */
+    /** Fails a check whose name has no address. {@code word} is the reason that the {@link Resolver} gave. */
     void unresolved(ScheduledCheck target, String word, long now) {
         target.underWay = null;
         if (word.equals(Resolver.NOT_ASKED)) {
@@ -314,16 +314,16 @@ final class CheckScheduler {
         fail(target, now - target.startedNanos, FailureReasons.dns(word), Optional.empty());
     }
 
-    /** It has no connection, and will have none. */
+    /** Reports a check that failed before it had a connection. */
     private void fail(ScheduledCheck target, long nanos, FailureReason why, Optional<InetSocketAddress> address) {
         target.startedAt = Instant.now();
         Timings timings = new Timings(nanos, 0, 0, 0, nanos);
         report(target, new ProbeResult(target.startedAt, timings, Optional.of(why), address, 0));
     }
 
-    /** It counts for nobody, and is made again after an interval. */
+    /** Repeats the check after an interval, because Outrider met a limit of its own. The backend gets no result. */
     private void putOff(ScheduledCheck target, String why) {
-        long now = host.now();
+        long now = loop.now();
         target.underWay = null;
         limits.met(why, now);
         drop(target, now);
@@ -332,7 +332,7 @@ final class CheckScheduler {
     private void connect(ScheduledCheck target) {
         CheckSocket channel;
         try {
-            channel = host.sockets().socket(target.address().orElseThrow(), target.plan.overDatagrams());
+            channel = loop.sockets().socket(target.address().orElseThrow(), target.plan.overDatagrams());
         } catch (IOException e) {
             sockets.release(target);
             refused(target, e);
@@ -343,14 +343,14 @@ final class CheckScheduler {
             fail(target, 0, new FailureReason(Kind.UNREACHABLE), target.reported(target.address()));
             return;
         }
-        CheckConnection exchange = new CheckConnection(target, target.address(), channel, host);
+        CheckConnection exchange = new CheckConnection(target, target.address(), channel, loop);
         begun(exchange, exchange.openedNanos);
         exchange.start();
     }
 
-    /** Whatever refuses a socket before an address is named is a limit of ours: EMFILE, ENFILE, ENOBUFS. */
+    /** Opening a socket fails only at a limit of this process or machine: EMFILE, ENFILE, ENOBUFS. */
     private void refused(ScheduledCheck target, IOException e) {
-        long now = host.now();
+        long now = loop.now();
         sockets.refused(target, now);
         limits.outOfDescriptors("cannot open a socket: " + e.getMessage(), now);
     }
@@ -360,7 +360,7 @@ final class CheckScheduler {
         target.underWay = underWay;
         target.startedAt = Instant.now();
         long late = opened - target.dueNanos - target.dnsNanos;
-        // What waits for our own limits has not started yet: the next is due from here.
+        // Waiting for a free connection is no part of the check, so the next interval counts from now.
         target.startedNanos = opened - target.dnsNanos;
         target.whole().startedNanos = target.startedNanos;
         deadlines.schedule(underWay, target.startedNanos + target.plan.timeoutNanos);
@@ -386,7 +386,7 @@ final class CheckScheduler {
             long due = target.startedNanos + delay;
             roster.schedule(target, result.passed() ? CheckSchedule.withOthers(due, delay) : due);
             reports.oneMore(target, result)
-                    .ifPresent(after -> roster.schedule(target.echo(), Math.max(due, host.now()) + after.toNanos()));
+                    .ifPresent(after -> roster.schedule(target.echo(), Math.max(due, loop.now()) + after.toNanos()));
         } else {
             roster.forget(target);
         }

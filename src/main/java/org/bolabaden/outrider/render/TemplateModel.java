@@ -18,12 +18,12 @@ import java.util.stream.Stream;
  * @param version of Outrider
  * @param registry the version of the registry
  * @param node this node's name
- * @param haproxy how the HAProxy beside us is reached and binds
- * @param traefik what the Traefik beside us calls its entry points
+ * @param haproxy the socket and the bind addresses of this node's HAProxy
+ * @param traefik the names of the entry points of this node's Traefik
  * @param http the services of the {@code http} section, in the registry's order
  * @param tcp the services of the {@code tcp} section, in the registry's order
- * @param edgeRouters how Traefik sends requests on for names that labels gave to other nodes
- * @param hop what both proxies need for these names besides
+ * @param edgeRouters the routers by which Traefik forwards requests for routes that were discovered on other nodes
+ * @param hop what both proxies need to carry those requests to the other nodes
  */
 @RegisterForReflection
 public record TemplateModel(
@@ -65,13 +65,13 @@ public record TemplateModel(
         return http.stream().filter(service -> service.edges().size() > 1).toList();
     }
 
-    /** The frontend of the http services; HAProxy 3.3 and later want it named as no backend is. */
+    /** The name of the http services' frontend. HAProxy 3.3 and later refuse a frontend that is named like a backend. */
     public String httpFrontend() {
         boolean taken = http.stream().anyMatch(service -> service.name().equals("outrider"));
         return taken ? "outrider:http" : "outrider:edge";
     }
 
-    /** The http services whose https servers are verified in a way of their own. */
+    /** The http services that have their own settings for verifying their https servers. */
     public List<ServiceModel> ownTls() {
         return http.stream().filter(ServiceModel::hasOwnTls).toList();
     }
@@ -83,12 +83,12 @@ public record TemplateModel(
         return !hop.bind().isEmpty() || !ports.isEmpty();
     }
 
-    /** Of the sites of all services together. */
+    /** The site settings of all services together. */
     public AllSites sites() {
         return new AllSites(http, tcp);
     }
 
-    /** A model with what was found on this machine and in the file before. */
+    /** Returns the model with this machine's support for IPv6, and with what is kept from the previous file. */
     public static TemplateModel complete(TemplateModel model, Ipv6Model ipv6, KeptModel kept) {
         return new TemplateModel(
                 model.version,
@@ -102,7 +102,7 @@ public record TemplateModel(
                 model.hop);
     }
 
-    /** That model without the ports of some tcp services: by their names, why each is not bound. */
+    /** Returns the model without the ports of some tcp services. {@code reasons} says for each name why its port is not bound. */
     public static TemplateModel notBinding(TemplateModel model, Map<String, String> reasons) {
         List<ServiceModel> some = model.tcp.stream()
                 .map(service -> Optional.ofNullable(reasons.get(service.name()))
@@ -121,7 +121,7 @@ public record TemplateModel(
                 model.hop);
     }
 
-    /** That model without the listener of the PROXY hop. */
+    /** Returns the model without the listener of the PROXY hop. */
     public static TemplateModel withoutHop(TemplateModel model) {
         return new TemplateModel(
                 model.version,
@@ -136,7 +136,7 @@ public record TemplateModel(
     }
 
     /**
-     * The same without anything that HAProxy takes over its runtime socket: states, weights, addresses, and the servers
+     * Returns the model without anything that HAProxy takes over its runtime socket: states, weights, addresses, and the servers
      * that can be added at run time. While a file rendered from it stays the same, no reload is needed.
      */
     TemplateModel structure() {
