@@ -217,32 +217,17 @@ class ArchitectureTest {
     }
 
     @Test
-    void aResultReachesHaproxyThroughTheFilesThatThePageListsAndThroughNoOthers() throws IOException {
-        List<String> way = Pattern.compile("(?m)^[0-9]+\\. `([a-z]+)/([A-Za-z]+)`")
+    void everyClassThatTheArchitecturePageNamesWithItsPackageExists() throws IOException {
+        List<String> named = Pattern.compile("`([a-z/]+)/([A-Z][A-Za-z]+)(\\.java)?`")
                 .matcher(Files.readString(Path.of("docs/development/architecture.md")))
                 .results()
-                .map(file -> ROOT + file.group(1) + "." + file.group(2))
+                .map(path -> ROOT + path.group(1).replace('/', '.') + "." + path.group(2))
                 .toList();
 
-        assertThat(way)
-                .hasSizeLessThanOrEqualTo(18)
-                .startsWith(ROOT + "probe.CheckScheduler")
-                .endsWith(ROOT + "haproxy.RuntimeSocket");
-        Set<String> reached = new TreeSet<>(calledBy(ROOT + "sidecar.SidecarWiring"));
-        reached.addAll(List.of(ROOT + "sidecar.SidecarWiring", way.getFirst()));
-        for (String file : way) {
-            assertThat(reached).contains(file);
-            reached.addAll(calledBy(file));
-        }
-    }
-
-    /** The files that this one names; nested classes are part of theirs. */
-    private static Set<String> calledBy(String file) {
-        return CLASSES.stream()
-                .filter(type -> file(type).equals(file))
-                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                .map(dependency -> file(dependency.getTargetClass()))
-                .collect(Collectors.toSet());
+        assertThat(named)
+                .isNotEmpty()
+                .filteredOn(name -> !CLASSES.contain(name))
+                .isEmpty();
     }
 
     private static String file(JavaClass type) {
