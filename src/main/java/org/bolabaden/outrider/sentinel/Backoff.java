@@ -5,27 +5,26 @@ import java.time.Duration;
 /**
  * How long to wait before the next attempt to connect: doubled after each failure, up to a limit. Pure.
  *
- * @param failures in a row
+ * @param failures how many attempts in a row have failed
  */
 record Backoff(int failures) {
-    /** Nothing has failed: the next attempt is at once. */
+    /** The backoff before any failure: the next attempt starts at once. */
     static final Backoff NONE = new Backoff(0);
 
     private static final Duration FIRST = Duration.ofMillis(100);
     private static final int MOST_DOUBLINGS = 10;
-    // Between half of it and all of it, so that a fleet of sidecars does not come back in step.
+    // The wait is a random 50 to 100 % of the full delay, so that the nodes do not all reconnect at once.
     private static final double LEAST = 0.5;
 
-    /** After one more failure. */
     Backoff failed() {
         return new Backoff(failures + 1);
     }
 
     /**
-     * The wait.
+     * Returns how long to wait before the next attempt to connect.
      *
-     * @param longest the limit
-     * @param random 0 to 1
+     * @param longest the upper limit of the wait
+     * @param random a random number from 0 to 1
      */
     Duration wait(Duration longest, double random) {
         if (failures == 0) {

@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.BackendId;
 
 /**
- * The primary is whom the registry names.
+ * The detector for a service whose primary is named in the registry.
  *
- * @param since since when we know
+ * @param since when this process first saw that backend named
  */
 record ConfiguredPrimary(TrackedMaster followed, BackendId backend, Instant since) implements PrimaryDetector {
     @Override

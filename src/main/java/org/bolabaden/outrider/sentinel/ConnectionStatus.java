@@ -7,14 +7,13 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * How a sentinel, or a Redis, is reached.
+ * The state of the connection to one Sentinel or Redis server.
  *
- * @param address where
- * @param services whose primary it is asked about
+ * @param services the services whose primary it is asked about
  * @param up whether it answers
- * @param since when that began
- * @param id which sentinel it is; empty: not known, or a Redis
- * @param reason what is wrong, if it does not answer, or has nothing to say of a service; else empty
+ * @param since when {@code up} last changed
+ * @param id the Sentinel's id; empty if it is unknown, and for a Redis server
+ * @param reason why it does not answer, or knows nothing of a service; empty if all is well
  */
 public record ConnectionStatus(
         Endpoint address,

@@ -8,15 +8,16 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * What was decided so far, and is saved over a restart.
+ * The latest decision about a service's primary, which is saved across restarts.
  *
- * @param primary the last one that was offered; empty: none was, or it was deposed
- * @param epoch the latest that anything was decided at
- * @param since when it was offered
- * @param byVotes whether no majority names it at that epoch yet: it rests on votes, or one that was voted for gave way to it
- * @param proof what stood behind it
- * @param stale the former primaries that have not been seen as replicas since, each with its last epoch. They lack what
- *     was written after them.
+ * @param primary the primary that was offered last; empty if none was, or if it was deposed
+ * @param epoch the latest epoch at which a decision was made
+ * @param since when the primary was offered
+ * @param byVotes true if no majority of the Sentinels names the primary at that epoch yet: it was chosen by their
+ *     votes, or a server that they voted for gave way to it
+ * @param proof the evidence for the decision
+ * @param stale the former primaries that have not been seen as replicas since, each with its last epoch. They lack the
+ *     later writes.
  */
 record CurrentPrimary(
         Optional<Endpoint> primary,
@@ -25,7 +26,7 @@ record CurrentPrimary(
         boolean byVotes,
         String proof,
         Map<Endpoint, Epoch> stale) {
-    /** Before anything is known. */
+    /** The state before any primary is known. */
     static final CurrentPrimary NONE = new CurrentPrimary(
             Optional.empty(), Epoch.ZERO, Instant.EPOCH, false, "no sentinel has said anything yet", Map.of());
 
@@ -37,7 +38,7 @@ record CurrentPrimary(
         return primary.filter(candidate::equals).isPresent();
     }
 
-    /** Nothing was ever decided. */
+    /** Returns true if no decision about the primary was ever made. */
     boolean isNew() {
         return primary.isEmpty() && epoch.equals(Epoch.ZERO);
     }
@@ -54,17 +55,17 @@ record CurrentPrimary(
                 Optional.of(offer.primary()), offer.epoch(), now, offer.byVotes(), offer.reason(), former);
     }
 
-    /** The same primary, named by a majority at this epoch. */
+    /** Returns this decision, confirmed by a majority of the Sentinels at the given epoch. */
     CurrentPrimary confirmed(Epoch at, String how) {
         return new CurrentPrimary(primary, at, since, false, how, stale);
     }
 
-    /** Nobody, from that epoch on. */
+    /** Returns the state in which the service has no primary from the given epoch on. */
     CurrentPrimary deposed(Epoch at, Instant now, String why) {
         return new CurrentPrimary(Optional.empty(), at, now, false, why, staleWithPresent());
     }
 
-    /** The same, without the stale servers that have caught up. */
+    /** Returns a copy that no longer lists the former primaries that have caught up as replicas. */
     CurrentPrimary withoutStale(Predicate<Endpoint> caughtUp) {
         if (stale.keySet().stream().noneMatch(caughtUp)) {
             return this;

@@ -7,30 +7,30 @@ import java.util.Optional;
 /**
  * Notices that this node is cut off together with the primary, before the other nodes can elect a new one. Pure.
  *
- * <p>It takes two signs. No replica acknowledges the primary's writes, and the majority of the Sentinels is silent. Either
- * sign alone takes nothing out: without replicas no other server can be promoted, and while a replica acknowledges, the
- * writes are safe.
+ * <p>It takes two signs. No replica acknowledges the primary's writes, and the majority of the Sentinels is silent.
+ * Either sign alone takes nothing out: without replicas no other server can be promoted, and while a replica
+ * acknowledges, the writes are safe.
  *
  * <p>Sentinels with {@code down-after-milliseconds 2000} promote a replica 2.3 s after a cut at the earliest. When an
- * acknowledgement is overdue, the Sentinels are asked at once and have {@link #ANSWER} to answer. That ends at most 1.4 s
- * after the cut. If the Sentinels or the replicas had failed earlier on their own, a short delay of the rest must not look
- * like a cut, so both signs then have to last {@link #PATIENT}.
+ * acknowledgement is overdue, the Sentinels are asked at once and have {@link #ANSWER} to answer. That ends at most 1.4
+ * s after the cut. If the Sentinels or the replicas had failed earlier on their own, a short delay of the rest must not
+ * look like a cut, so both signs then have to last {@link #PATIENT}.
  *
  * @param healthy whether the Sentinels still answered when a replica last acknowledged
  * @param cut empty: the primary is not cut off
  */
 record CutOffWatch(ReplicaAcks acks, MajorityContact sentinels, boolean healthy, Optional<Cut> cut) {
-    // Longer than a round trip within a continent. With 300 ms, a cut lost half as many writes as without Outrider, or
-    // more.
+    // The time that the Sentinels have to answer; longer than a round trip within a continent. With 300 ms, a cut still
+    // lost at least half as many writes as without Outrider.
     private static final Duration ANSWER = Duration.ofMillis(150);
-    // A Sentinel is asked every 1.2 s at the least.
+    // The limit allows for the 1.2 s that can pass between two questions to a Sentinel.
     private static final Duration PATIENT = Duration.ofMillis(1_700);
     private static final Duration URGENT = Duration.ofSeconds(1);
 
     /**
-     * A cut.
+     * A period in which this node is cut off together with the primary.
      *
-     * @param written the primary's offset when the cut was noticed
+     * @param written the primary's replication offset when the cut was noticed
      */
     record Cut(Instant since, long written) {}
 
@@ -38,18 +38,18 @@ record CutOffWatch(ReplicaAcks acks, MajorityContact sentinels, boolean healthy,
         return new CutOffWatch(ReplicaAcks.NONE, MajorityContact.at(now), false, Optional.empty());
     }
 
-    /** After the clock was set, or this process stood still: no earlier time can be compared, but a cut stays one. */
+    /** Forgets all timestamps after the clock was set or this process was paused. An ongoing cut is kept. */
     CutOffWatch resumed(Instant now) {
         return new CutOffWatch(
                 ReplicaAcks.NONE, MajorityContact.at(now), false, cut.map(old -> new Cut(now, old.written())));
     }
 
-    CutOffWatch after(SentinelUpdate signal, FailoverInput situation) {
+    CutOffWatch after(SentinelUpdate signal, FailoverInput input) {
         if (signal instanceof SentinelUpdate.Viewed answer) {
-            return new CutOffWatch(acks, sentinels.after(answer, situation.roster()), healthy, cut);
+            return new CutOffWatch(acks, sentinels.after(answer, input.roster()), healthy, cut);
         }
         return signal instanceof SentinelUpdate.Answered answer
-                        && situation.standing().is(answer.redis())
+                        && input.standing().is(answer.redis())
                         && answer.role() instanceof RedisRole.Master master
                         && !answer.asked().isAfter(answer.at())
                 ? master.offsets().map(seen -> after(seen, answer.asked())).orElse(this)
@@ -81,7 +81,7 @@ record CutOffWatch(ReplicaAcks acks, MajorityContact sentinels, boolean healthy,
                 together || lasting ? Optional.of(new Cut(asked, offsets.written())) : Optional.empty());
     }
 
-    /** The Sentinels stand behind the primary. That ends a cut if they have answered since it began. */
+    /** Records that the Sentinels confirm the primary. This ends a cut if they have answered since it began. */
     CutOffWatch upheld() {
         return cut.filter(present -> sentinels.last().isAfter(present.since())).isPresent()
                 ? new CutOffWatch(acks, sentinels, false, Optional.empty())

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.registry.ServiceName;
 
 /** A primary came back from a restart without most of its keys. */
 public record DataLoss(ServiceName service, Endpoint primary, Instant at, long keysBefore, long keysAfter) {
-    /** What happened, in one line for people. */
+    /** Describes the data loss in one line for operators. */
     public String reason() {
         return "the primary " + primary + " restarted and lost data: it had " + keysBefore + " keys and has "
                 + keysAfter + ", and its replicas copy that";

@@ -15,9 +15,9 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * Warns of a primary without persistence, and reports each restart of a primary. A primary that is back before the Sentinels
- * call it down stays the primary, and its replicas replace their data with whatever it has loaded. One thread may look; any
- * thread may read the losses.
+ * Warns of a primary without persistence, and reports each restart of a primary. A primary that is back before the
+ * Sentinels call it down stays the primary, and its replicas replace their data with whatever it has loaded. One thread
+ * may look; any thread may read the losses.
  */
 final class DataLossWatch {
     // Nothing tells Outrider that the data was restored, so the status shows a loss for this long.
@@ -29,7 +29,7 @@ final class DataLossWatch {
 
     private record Seen(Endpoint primary, ServerInfo info) {}
 
-    /** Returns the events that are new. */
+    /** Compares each primary with its last report, and returns the new restart and persistence events. */
     List<Event> look(PrimaryTracker.Snapshot snapshot, Map<Endpoint, PrimaryFacts> facts, Instant now) {
         seen.keySet().retainAll(snapshot.services());
         warned.retainAll(snapshot.services());
@@ -37,7 +37,7 @@ final class DataLossWatch {
         losses.values().removeIf(loss -> loss.at().plus(SHOWN).isBefore(now));
         List<Event> events = new ArrayList<>();
         snapshot.finders()
-                .forEach((service, finder) -> finder.offeredAt().ifPresent(primary -> {
+                .forEach((service, detector) -> detector.offeredAt().ifPresent(primary -> {
                     PrimaryFacts known = facts.getOrDefault(primary, PrimaryFacts.NONE);
                     known.info()
                             .flatMap(info -> restart(service, new Seen(primary, info), now))
@@ -82,7 +82,7 @@ final class DataLossWatch {
                         + " 'appendonly yes' on every Redis of " + service);
     }
 
-    /** The losses of the last hour, the latest of each service. */
+    /** Returns the latest data loss of each service within the last hour. */
     List<DataLoss> losses() {
         return List.copyOf(losses.values());
     }

@@ -6,7 +6,7 @@ package org.bolabaden.outrider.sentinel;
  * @param value 0 and up; Sentinel counts in 64 bits without a sign, of which 63 are more than will ever be counted
  */
 public record Epoch(long value) implements Comparable<Epoch> {
-    /** Before the first failover. */
+    /** The epoch before the first failover. */
     public static final Epoch ZERO = new Epoch(0);
 
     public Epoch {
@@ -15,12 +15,10 @@ public record Epoch(long value) implements Comparable<Epoch> {
         }
     }
 
-    /** Whether this one is later than the other. */
     public boolean after(Epoch other) {
         return value > other.value;
     }
 
-    /** The later of the two. */
     public Epoch max(Epoch other) {
         return after(other) ? this : other;
     }

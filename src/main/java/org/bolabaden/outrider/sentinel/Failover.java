@@ -11,11 +11,10 @@ import org.bolabaden.outrider.registry.ServiceName;
 /**
  * The timeline of one change of a primary, from the first sign to the last session that was cut.
  *
- * @param service whose
- * @param from the primary before; empty: none was known
- * @param to the new one; empty: not decided yet
- * @param epoch of the failover; empty: none is known
- * @param steps in the order in which they were seen, each kind once
+ * @param from the previous primary; empty if none was known
+ * @param to the new primary; empty if it is not chosen yet
+ * @param epoch the failover's epoch; empty if it is unknown
+ * @param steps the steps in the order in which they were seen, each kind once
  */
 public record Failover(
         ServiceName service, Optional<Endpoint> from, Optional<Endpoint> to, Optional<Epoch> epoch, List<Step> steps) {
@@ -23,43 +22,43 @@ public record Failover(
         steps = List.copyOf(steps);
     }
 
-    /** What was seen. */
+    /** The kinds of step in a failover. */
     public enum Kind implements Worded {
-        /** One sentinel holds the primary for down. */
+        /** One Sentinel considers the primary down. */
         SDOWN,
-        /** The quorum does. */
+        /** A quorum of Sentinels considers the primary down. */
         ODOWN,
-        /** A sentinel was elected to do the failover, by votes, or by a command. */
+        /** A Sentinel became the leader of the failover, by votes or by a command. */
         ELECTED,
-        /** It chose a replica. */
+        /** The leading Sentinel chose a replica to promote. */
         SELECTED,
         /** The replica answers ROLE with master. */
         PROMOTED,
-        /** The proof was whole, and a plan offers it. */
+        /** The new primary is proven, and a plan offers it. */
         OFFERED,
-        /** HAProxy was read to send new sessions there. */
+        /** A reading of HAProxy showed that new sessions go to the new primary. */
         APPLIED,
-        /** No session to the old one is left, old workers included. */
+        /** No session to the old primary is left, not even in HAProxy's old workers. */
         SESSIONS_CUT,
-        /** A majority of the sentinels names the new one. */
+        /** A majority of the Sentinels names the new primary. */
         CONFIRMED,
         /** The failover was given up. */
         ABANDONED
     }
 
     /**
-     * One step.
+     * One step of a failover.
      *
-     * @param detail who, or how many, for people; may be empty
+     * @param detail a note for operators, such as the Sentinel or the number of sessions; may be empty
      */
     public record Step(Kind kind, Instant at, String detail) {}
 
-    /** When that was seen; empty: it was not. */
+    /** Returns when the step of this kind was seen, or empty if it was not. */
     public Optional<Instant> at(Kind kind) {
         return steps.stream().filter(step -> step.kind() == kind).map(Step::at).findFirst();
     }
 
-    /** The same with one more step; a kind that is there already keeps its first time. */
+    /** Returns this failover with one more step. A kind of step that is already recorded keeps its first time. */
     public Failover with(Kind kind, Instant at, String detail) {
         if (at(kind).isPresent()) {
             return this;

@@ -2,23 +2,23 @@ package org.bolabaden.outrider.sentinel;
 
 import org.bolabaden.outrider.registry.Endpoint;
 
-/** What a decision comes to. Each says why, in one line for people. */
+/** The outcome of deciding on a service's primary. Each outcome gives its reason in one line for operators. */
 sealed interface FailoverDecision {
     String reason();
 
-    /** As before. */
+    /** The primary stays unchanged. */
     record Keep(String reason) implements FailoverDecision {}
 
-    /** As before, and a majority names it, at this epoch. */
+    /** The primary stays unchanged, and a majority of the Sentinels names it at this epoch. */
     record Confirm(Epoch epoch, String reason) implements FailoverDecision {}
 
     /**
-     * This one from now on, and no other.
+     * This server is the only primary from now on.
      *
-     * @param byVotes whether no majority names it at that epoch yet
+     * @param byVotes true if no majority of the Sentinels names it at that epoch yet
      */
     record Offer(Endpoint primary, Epoch epoch, boolean byVotes, String reason) implements FailoverDecision {}
 
-    /** The last one is stale since that epoch, and no other can be offered yet. */
+    /** The previous primary is stale since this epoch, and no other server can be offered yet. */
     record Depose(Epoch epoch, String reason) implements FailoverDecision {}
 }

@@ -10,25 +10,25 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.sentinel.Failover.Kind;
 
 /**
- * The failovers of one service: the one that goes on, and the last ones. Pure. It only records; no decision depends on it.
+ * The current and the recent failovers of one service. Pure. It only records; no decision depends on it.
  *
- * @param past those that are over, the newest last
- * @param current the one that goes on, or went on last and may still get its last steps
+ * @param past the finished failovers, the newest last
+ * @param current the failover that is under way, or the latest one, which may still get its last steps
  */
 record FailoverHistory(List<Failover> past, Optional<Failover> current) {
-    /** Nothing has happened. */
+    /** The history of a service without any failover. */
     static final FailoverHistory NONE = new FailoverHistory(List.of(), Optional.empty());
 
     private static final int KEPT = 20;
-    // Sentinel's own failover-timeout is 3 minutes by default; what begins later than this after an offer is another
-    // one.
+    // A sign of a failover this long after an offer starts a new failover, although Sentinel's own failover-timeout is
+    // 3 minutes by default.
     private static final Duration SETTLED = Duration.ofSeconds(5);
 
     FailoverHistory {
         past = List.copyOf(past);
     }
 
-    /** All of them, the newest last. A first offer to nobody's place, as at every start, is none. */
+    /** Returns all failovers, the newest last. The first offer after a start replaces no primary and is left out. */
     List<Failover> all() {
         List<Failover> all = new ArrayList<>(past);
         current.filter(now -> !firstOffer(now)).ifPresent(all::add);
@@ -41,19 +41,19 @@ record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                 && one.steps().getFirst().kind() == Kind.OFFERED;
     }
 
-    /** Whether one has begun and nobody is offered yet. */
+    /** Returns true if a failover has begun and no new primary is offered yet. */
     boolean awaits() {
         return current.filter(now ->
                         now.at(Kind.OFFERED).isEmpty() && now.at(Kind.ABANDONED).isEmpty())
                 .isPresent();
     }
 
-    FailoverHistory after(SentinelUpdate signal, TrackedMaster followed, CurrentPrimary standing) {
+    FailoverHistory after(SentinelUpdate signal, TrackedMaster followed, CurrentPrimary primary) {
         return switch (signal) {
             case SentinelUpdate.Heard heard ->
                 heard.event() instanceof SentinelEvent.OfMaster event
                                 && event.master().equals(followed.master())
-                        ? heard(heard, event, followed, standing)
+                        ? heard(heard, event, followed, primary)
                         : this;
             case SentinelUpdate.Answered answered ->
                 answered.role() instanceof RedisRole.Master ? promoted(answered) : this;
@@ -63,18 +63,18 @@ record FailoverHistory(List<Failover> past, Optional<Failover> current) {
     }
 
     private FailoverHistory heard(
-            SentinelUpdate.Heard heard, SentinelEvent.OfMaster event, TrackedMaster followed, CurrentPrimary standing) {
+            SentinelUpdate.Heard heard, SentinelEvent.OfMaster event, TrackedMaster followed, CurrentPrimary primary) {
         String by = heard.sentinel().toString();
         Instant at = heard.at();
         return switch (event) {
             case SentinelEvent.SubjectivelyDown down ->
-                down.down() ? begun(at, followed, standing).step(Kind.SDOWN, at, by) : recovered();
+                down.down() ? begun(at, followed, primary).step(Kind.SDOWN, at, by) : recovered();
             case SentinelEvent.ObjectivelyDown down ->
-                down.down() ? begun(at, followed, standing).step(Kind.ODOWN, at, by) : this;
+                down.down() ? begun(at, followed, primary).step(Kind.ODOWN, at, by) : this;
             case SentinelEvent.ElectedLeader elected ->
-                begun(at, followed, standing).step(Kind.ELECTED, at, by);
+                begun(at, followed, primary).step(Kind.ELECTED, at, by);
             case SentinelEvent.SelectedReplica chosen ->
-                begun(at, followed, standing, chosen.replica())
+                begun(at, followed, primary, chosen.replica())
                         .choosing(chosen.replica())
                         .step(Kind.SELECTED, at, chosen.replica() + " by " + by);
             case SentinelEvent.FailoverAborted given -> awaits() ? step(Kind.ABANDONED, at, given.why()) : this;
@@ -82,7 +82,7 @@ record FailoverHistory(List<Failover> past, Optional<Failover> current) {
         };
     }
 
-    /** It came back before anybody did anything about it. */
+    /** Drops the current failover if the primary came back before a leader was elected or another server offered. */
     private FailoverHistory recovered() {
         return current.filter(now ->
                         now.at(Kind.ELECTED).isEmpty() && now.at(Kind.OFFERED).isEmpty())
@@ -96,7 +96,10 @@ record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                 : this;
     }
 
-    /** A majority is content with the present one: what has not gone on for a while has come to nothing. A leader that dies says nothing. */
+    /**
+     * Marks a failover as abandoned if it has made no progress for a while and a majority confirms the present primary.
+     * A leading Sentinel that dies reports no abort.
+     */
     FailoverHistory settled(Instant now, String why) {
         return current.filter(one -> awaits() && quiet(one, now)).isPresent() ? step(Kind.ABANDONED, now, why) : this;
     }
@@ -106,8 +109,8 @@ record FailoverHistory(List<Failover> past, Optional<Failover> current) {
                 || one.steps().getLast().at().plus(FailoverInput.OUTLIER).isBefore(now);
     }
 
-    FailoverHistory ruled(FailoverDecision ruling, CurrentPrimary before, TrackedMaster followed, Instant now) {
-        return switch (ruling) {
+    FailoverHistory ruled(FailoverDecision decision, CurrentPrimary before, TrackedMaster followed, Instant now) {
+        return switch (decision) {
             case FailoverDecision.Offer offer ->
                 begun(now, followed, before, offer.primary())
                         .choosing(offer.primary())
@@ -125,27 +128,30 @@ record FailoverHistory(List<Failover> past, Optional<Failover> current) {
         };
     }
 
-    /** One that was offered already, and now it is another: the next failover came at once. */
-    private FailoverHistory begun(Instant now, TrackedMaster followed, CurrentPrimary standing, Endpoint to) {
+    /**
+     * Starts a new failover if the current one has already offered another server: two failovers followed each other at
+     * once.
+     */
+    private FailoverHistory begun(Instant now, TrackedMaster followed, CurrentPrimary primary, Endpoint to) {
         boolean another = current.filter(one -> one.at(Kind.OFFERED).isPresent()
                         && one.to().filter(to::equals).isEmpty())
                 .isPresent();
-        return another ? beginning(followed, standing) : begun(now, followed, standing);
+        return another ? beginning(followed, primary) : begun(now, followed, primary);
     }
 
-    private FailoverHistory begun(Instant now, TrackedMaster followed, CurrentPrimary standing) {
-        return current.isPresent() && !over(current.get(), now) ? this : beginning(followed, standing);
+    private FailoverHistory begun(Instant now, TrackedMaster followed, CurrentPrimary primary) {
+        return current.isPresent() && !over(current.get(), now) ? this : beginning(followed, primary);
     }
 
-    private FailoverHistory beginning(TrackedMaster followed, CurrentPrimary standing) {
+    private FailoverHistory beginning(TrackedMaster followed, CurrentPrimary primary) {
         return new FailoverHistory(
                 recent(),
                 Optional.of(new Failover(
-                        followed.service(), standing.primary(), Optional.empty(), Optional.empty(), List.of())));
+                        followed.service(), primary.primary(), Optional.empty(), Optional.empty(), List.of())));
     }
 
     private static boolean over(Failover one, Instant now) {
-        // Nobody was offered before: that was no failover, and the next one begins whenever it does.
+        // An offer without a previous primary was no failover, so the next failover may begin at any time.
         return one.at(Kind.ABANDONED).isPresent()
                 || one.at(Kind.OFFERED)
                         .filter(offered ->

@@ -12,23 +12,24 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * All that a decision depends on, as one value.
+ * Everything that the decision about a primary depends on, as one value.
  *
- * @param roster whose word counts
- * @param heard the sentinels that are connected
- * @param roles what each backend said of itself last
- * @param standing what was decided before
- * @param now when it is decided
+ * @param roster the Sentinels that count towards the majority
+ * @param heard the Sentinels that are connected
+ * @param roles each backend's last answer to ROLE
+ * @param standing the previous decision
+ * @param now the time of the decision
  */
 record FailoverInput(
         SentinelQuorum roster, Map<SentinelId, Sentinel> heard, Roles roles, CurrentPrimary standing, Instant now) {
-    // Sentinels tell each other their configuration every 2 s: what none took over in five of those is no news.
+    // Sentinels exchange their configuration every 2 s. A configuration that has not spread after five such rounds is
+    // ignored.
     static final Duration OUTLIER = Duration.ofSeconds(10);
 
-    /** Named as the primary by so many, at one epoch. */
+    /** A server that {@code by} Sentinels name as the primary at the same epoch. */
     record Named(Endpoint address, Epoch epoch, int by) {}
 
-    /** Chosen by a leader that so many voted for, in one epoch. */
+    /** A replica chosen by a leader for which {@code by} Sentinels voted in the same epoch. */
     record Voted(SentinelId leader, Epoch epoch, Optional<Endpoint> replica, int by) {}
 
     private Stream<Map.Entry<SentinelId, Sentinel>> members() {
@@ -41,14 +42,14 @@ record FailoverInput(
         return members().map(Map.Entry::getValue).toList();
     }
 
-    /** Whether a majority of those that count is heard, and trusts itself. */
+    /** Returns true if a majority of the counted Sentinels is connected and not in TILT mode. */
     boolean quorate() {
         return members().count() >= roster.majority();
     }
 
     /**
-     * Whom a majority names, all at the same epoch; there is one at the most. The leader of a failover is no witness: while
-     * it tells the replicas it still gives the old address, at the new epoch already.
+     * Returns the server that a majority of the Sentinels names at the same epoch; there is at most one. The leader of
+     * a failover is not counted: while it reconfigures the replicas, it gives the old address with the new epoch.
      */
     Optional<Named> named() {
         Map<Map.Entry<Endpoint, Epoch>, Long> counts = members()
@@ -64,23 +65,23 @@ record FailoverInput(
                 .findFirst();
     }
 
-    /** Whether all that count are heard, and have said for a while what the majority says. */
+    /** Returns true if all counted Sentinels are connected and have agreed with the majority for a while. */
     boolean unanimous(Named named) {
         return named.by() == roster.size()
-                && voices().stream().allMatch(voice -> voice.since().isBefore(now.minus(OUTLIER)));
+                && voices().stream().allMatch(sentinel -> sentinel.since().isBefore(now.minus(OUTLIER)));
     }
 
     /**
-     * The latest epoch of a configuration that anybody names, but for those who have been ahead of the majority for a
-     * while: what is true spreads among sentinels within seconds.
+     * Returns the latest epoch that any Sentinel names. Sentinels that have been ahead of the majority for a while are
+     * ignored, because a true configuration spreads among them within seconds.
      */
     Epoch latest() {
         return members()
                 .map(Map.Entry::getValue)
-                .filter(voice -> voice.ahead()
+                .filter(sentinel -> sentinel.ahead()
                         .filter(begun -> begun.isBefore(now.minus(OUTLIER)))
                         .isEmpty())
-                .map(voice -> voice.view().epoch())
+                .map(sentinel -> sentinel.view().epoch())
                 .reduce(Epoch.ZERO, Epoch::max);
     }
 
@@ -95,7 +96,10 @@ record FailoverInput(
                 .max(java.util.Comparator.comparing(Voted::epoch));
     }
 
-    /** Votes name no master: it is ours only when the leader itself said that it began one of ours in that epoch. */
+    /**
+     * Returns the failover that a vote belongs to. A vote names no master, so it counts only if its leader announced a
+     * failover of our master in that epoch.
+     */
     private Optional<Voted> led(Sentinel.Vote vote, int by) {
         return Optional.ofNullable(heard.get(vote.leader()))
                 .filter(leader -> roster.members().contains(vote.leader()))
@@ -111,7 +115,7 @@ record FailoverInput(
                 .isPresent();
     }
 
-    /** Whether the backend said a moment ago that it follows that one. */
+    /** Returns true if the backend said a moment ago that it is a replica of the other server. */
     boolean saysReplicaOf(Endpoint backend, Endpoint other) {
         return roles.fresh(backend)
                 .filter(role -> role instanceof RedisRole.Replica replica
@@ -124,14 +128,14 @@ record FailoverInput(
         return roles.fresh(backend).orElse(null) instanceof RedisRole.Replica replica && replica.linked();
     }
 
-    /** Whether anything points at a change that is coming, so that answers are wanted soon. */
+    /** Returns true if any Sentinel shows a sign of a coming failover, so that the servers must be asked more often. */
     boolean troubled() {
-        return voices().stream().anyMatch(voice -> !voice.view().calm()) || failingOver();
+        return voices().stream().anyMatch(sentinel -> !sentinel.view().calm()) || failingOver();
     }
 
-    /** Whether a majority says that a change is coming. */
+    /** Returns true if a majority of the Sentinels reports a coming failover. */
     boolean failing() {
-        return voices().stream().filter(voice -> !voice.view().calm()).count() >= roster.majority()
+        return voices().stream().filter(sentinel -> !sentinel.view().calm()).count() >= roster.majority()
                 || (failingOver() && !settled());
     }
 
@@ -140,17 +144,19 @@ record FailoverInput(
         return roles.silent(backend, OUTLIER);
     }
 
-    /** Whether a majority has named the same for so long that what was voted for is not coming any more. */
+    /**
+     * Returns true if a majority has named the same primary for so long that a failover it voted for will not happen.
+     */
     boolean settled() {
         return namedFor(OUTLIER);
     }
 
-    /** Whether a majority has named the same server at the same epoch for so long. */
+    /** Returns true if a majority of the Sentinels has named the same server at the same epoch for the given time. */
     boolean namedFor(Duration time) {
         return named().filter(named -> voices().stream()
-                                .filter(voice -> voice.view().names(named.address())
-                                        && voice.view().epoch().equals(named.epoch())
-                                        && voice.since().isBefore(now.minus(time)))
+                                .filter(sentinel -> sentinel.view().names(named.address())
+                                        && sentinel.view().epoch().equals(named.epoch())
+                                        && sentinel.since().isBefore(now.minus(time)))
                                 .count()
                         >= roster.majority())
                 .isPresent();

@@ -7,28 +7,28 @@ import org.bolabaden.outrider.sentinel.FailoverInput.Named;
 import org.bolabaden.outrider.sentinel.FailoverInput.Voted;
 
 /**
- * Decides whom a service's sessions may go to. Pure: the same situation gives the same ruling.
+ * Decides which Redis server may get a service's sessions. Pure: the same input gives the same decision.
  *
- * <p>A new primary needs three things: a majority of the sentinels that count stands behind it, at an epoch later than all
- * that we have decided at and than all that anybody names; it says itself that it is master; and the registry lists it.
- * The majority stands behind it when it <em>names</em> it, or, some 0.9 s sooner, when it has <em>voted</em> for the leader
- * that chose it: in one epoch there is one such leader, and its promoted replica is what all will name (Redis'
- * documentation of Sentinel, "Configuration epochs"; Raft's election in one term).
+ * <p>A new primary needs three things. A majority of the counted Sentinels supports it, at an epoch later than every
+ * epoch that we have decided at or that a Sentinel names. The server itself says that it is master. The registry lists
+ * it. The majority supports a server when it <em>names</em> it or, some 0.9 s sooner, when it has <em>voted</em> for
+ * the leader that chose it: an epoch has only one such leader, and all Sentinels will name the replica that it promotes
+ * (Redis' documentation of Sentinel, "Configuration epochs"; Raft's election in one term).
  *
- * <p>Whoever a majority has replaced at a later epoch is deposed at once, even while the new one does not answer us: what is
- * written to a deposed primary is lost. Without a majority nothing changes.
+ * <p>A primary that a majority has replaced at a later epoch is deposed at once, even while the new primary does not
+ * answer us, because writes to a deposed primary are lost. Without a majority nothing changes.
  *
- * <p>There is one way to another primary without a later epoch: the present one itself says that it follows the other, and a
- * majority names the other. So end a failover that was voted for and then given up, and two at once in one epoch. Names
- * weigh more than votes: when a majority names another one at the very epoch of the votes, it is enough that the present
- * one does not say master. And when it died before it could say that it follows, a majority that has been content with
- * another one for ten seconds is enough.
+ * <p>The primary can also change without a later epoch: the present primary says that it follows another server, and a
+ * majority names that server. This ends a failover that was voted for and then given up, and settles two failovers in
+ * one epoch. Names weigh more than votes: when a majority names another server at the very epoch of the votes, it is
+ * enough that the present primary does not say master. If the present primary died before it could say that it follows,
+ * it is enough that a majority has named another server for ten seconds.
  *
  * <p>An operator who promotes a server by hand starts the epochs again: {@link ManualPromotion} has the rule for that.
  */
 record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpoint> listed) {
     /**
-     * The ruling.
+     * Decides whether to keep, confirm, replace or depose the primary.
      *
      * @param listed the addresses of the service's backends
      */
@@ -94,14 +94,15 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
     }
 
     private FailoverDecision confirmed(Named named) {
-        // Sentinels that were set up anew count from 0 again: who is primary stays, and what comes next is not missed.
+        // Reinstalled Sentinels count epochs from 0 again. Taking over their epoch keeps the primary, and their next
+        // failover is not missed.
         if (standing.epoch().after(named.epoch()) && !situation.unanimous(named)) {
             return new FailoverDecision.Keep("named at epoch " + named.epoch() + ", offered at " + standing.epoch());
         }
         return new FailoverDecision.Confirm(named.epoch(), names(named));
     }
 
-    /** The present one has given way by itself. */
+    /** Returns true if the present primary has become a replica of the server that the majority names. */
     private boolean succeeds(Named named) {
         boolean mayStepBack =
                 named.epoch().equals(standing.epoch()) || standing.byVotes() || situation.unanimous(named);
@@ -111,7 +112,9 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
                         .isPresent();
     }
 
-    /** Two failovers in one epoch: we went by votes for the one, and the sentinels took over the other. */
+    /**
+     * Returns true if one epoch had two failovers: we followed the votes for one, and the Sentinels adopted the other.
+     */
     private boolean overruled(Named named) {
         return standing.byVotes()
                 && named.epoch().equals(standing.epoch())
@@ -120,7 +123,9 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
                         .isPresent();
     }
 
-    /** A failover that was voted for and came to nothing, and whose primary died before it could say so. */
+    /**
+     * Returns true if a failover that was voted for came to nothing, and its primary died before it could step down.
+     */
     private boolean givenUp(Named named) {
         return standing.byVotes()
                 && standing.primary().filter(situation::gone).isPresent()

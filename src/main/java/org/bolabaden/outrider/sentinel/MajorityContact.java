@@ -6,10 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * When this node last heard so many Sentinels that the rest could not elect a primary without them. Of three Sentinels that
- * takes two, of two only one. Pure.
+ * When this node last heard so many Sentinels that the rest could not elect a primary without them. Of three Sentinels
+ * that takes two, of two only one. Pure.
  *
- * @param answers when each Sentinel that counts answered last
+ * @param answers when each counted Sentinel answered last
  */
 record MajorityContact(Map<SentinelId, Instant> answers, Instant last) {
     MajorityContact {
@@ -20,13 +20,13 @@ record MajorityContact(Map<SentinelId, Instant> answers, Instant last) {
         return new MajorityContact(Map.of(), now);
     }
 
-    MajorityContact after(SentinelUpdate.Viewed answer, SentinelQuorum roster) {
+    MajorityContact after(SentinelUpdate.Viewed answer, SentinelQuorum quorum) {
         Map<SentinelId, Instant> next = new HashMap<>(answers);
         next.put(answer.sentinel(), answer.at());
-        next.keySet().retainAll(roster.members());
+        next.keySet().retainAll(quorum.members());
         Instant enough = next.values().stream()
                 .sorted(Comparator.reverseOrder())
-                .skip(Math.max(0, roster.size() - roster.majority()))
+                .skip(Math.max(0, quorum.size() - quorum.majority()))
                 .findFirst()
                 .filter(last::isBefore)
                 .orElse(last);

@@ -8,17 +8,18 @@ import org.bolabaden.outrider.sentinel.FailoverInput.Named;
 /**
  * Decides whether to follow Sentinels that name another primary without a later epoch. Pure.
  *
- * <p>{@code SENTINEL MONITOR} starts the epoch at 0 again, so after a promotion by hand the epoch proves nothing. Sentinels
- * that were restored from old files look the same, but they name a primary that was replaced. So the servers decide: the
- * named one must say master and must not be {@linkplain CurrentPrimary#stale() stale}, and the present one must be gone or a
- * replica. A stale one is followed only when the present one replicates from it, because the newer data is lost by then.
+ * <p>{@code SENTINEL MONITOR} starts the epoch at 0 again, so after a promotion by hand the epoch proves nothing.
+ * Sentinels that were restored from old files look the same, but they name a primary that was replaced. So the servers
+ * decide: the named one must say master and must not be {@linkplain CurrentPrimary#stale() stale}, and the present one
+ * must be gone or a replica. A stale one is followed only when the present one replicates from it, because the newer
+ * data is lost by then.
  */
 record ManualPromotion(FailoverInput situation, Named named) {
-    // Sentinels tell each other their configuration every 2 s: one that knows a later one has corrected the others by
-    // then.
+    // Sentinels exchange their configuration every 2 s, so by then a Sentinel with a later one has corrected the
+    // others.
     private static final Duration AGREED = Duration.ofSeconds(2);
 
-    /** Why the named server is not followed; empty: it is. */
+    /** Returns why the server that the Sentinels name cannot become the primary, or empty if it can. */
     Optional<String> obstacle() {
         Endpoint candidate = named.address();
         Optional<Endpoint> present = situation.standing().primary();
@@ -41,7 +42,7 @@ record ManualPromotion(FailoverInput situation, Named named) {
                 || situation.roles().fresh(present).orElse(null) instanceof RedisRole.Replica;
     }
 
-    /** A Sentinel that names another server is waited for as long as any outlier is. */
+    /** Returns true if the Sentinels have agreed for long enough. The wait is longer while one names another server. */
     private boolean agreed() {
         boolean all = named.by() == situation.voices().size();
         return !situation.failing() && situation.namedFor(all ? AGREED : FailoverInput.OUTLIER);

@@ -9,18 +9,18 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * Follows one master: takes one signal after the other and always knows whom to offer. Immutable and pure; {@link #next} is
- * all there is to it.
+ * Tracks the primary of one service through its Sentinels. It takes one signal after the other in {@link #next}, and
+ * always knows which backend to offer. Immutable and pure.
  *
- * @param followed whose primary it is about
- * @param standing what was decided; to be on disk before {@link #primary()} is in force
- * @param reports what was heard
- * @param ruling the last one
- * @param majorityAt when a majority was heard last
- * @param isolated whether none has been heard for longer than the isolation time
- * @param cutOff whether this node is cut off together with the primary
- * @param serving what HAProxy had ready when we first met it
- * @param timeline the failovers
+ * @param followed the service and its master's name
+ * @param standing the latest decision, which is saved to disk after it has come into force
+ * @param reports what the Sentinels and servers have reported
+ * @param ruling the outcome of the last decision
+ * @param majorityAt when a majority of the Sentinels was last heard
+ * @param isolated true if no majority has been heard for longer than the isolation time
+ * @param cutOff tells whether this node is cut off together with the primary
+ * @param serving the backends that HAProxy had ready when it first answered
+ * @param timeline the history of failovers
  */
 record MasterTracker(
         TrackedMaster followed,
@@ -38,9 +38,9 @@ record MasterTracker(
     }
 
     /**
-     * Begins.
+     * Creates a tracker that has heard no Sentinel yet.
      *
-     * @param standing what was decided before a restart; {@link CurrentPrimary#NONE}: nothing
+     * @param standing the decision from before a restart, or {@link CurrentPrimary#NONE}
      */
     static MasterTracker begin(TrackedMaster followed, CurrentPrimary standing, FailoverHistory timeline, Instant now) {
         return new MasterTracker(
@@ -55,15 +55,14 @@ record MasterTracker(
                 timeline);
     }
 
-    /** The same, knowing what HAProxy has ready; it matters only while nothing was ever decided. */
     @Override
     public MasterTracker adopting(Set<BackendId> ready) {
         return new MasterTracker(followed, standing, reports, ruling, majorityAt, isolated, cutOff, ready, timeline);
     }
 
     /**
-     * The same after the registry changed; what was decided and heard is kept, unless it was about another master: then
-     * whom we offer goes on until something is proven about the new one.
+     * Returns the tracker for a changed registry. Decisions and reports are kept unless the master's name changed; in
+     * that case the offered backend goes on serving until a primary of the new master is proven.
      */
     MasterTracker following(TrackedMaster other) {
         if (!other.master().equals(followed.master())) {
@@ -91,15 +90,14 @@ record MasterTracker(
         return standing.isNew() ? serving : primary().offered().map(Set::of).orElse(Set.of());
     }
 
-    /** Whether the majority names a healthy server that is not offered. */
+    /** Returns true if the majority of the Sentinels names a healthy server that is not offered. */
     boolean refusesTheNamed() {
-        FailoverInput now = situation(reports);
+        FailoverInput now = input(reports);
         return now.named()
                 .filter(named -> !standing.is(named.address()) && now.saysMaster(named.address()))
                 .isPresent();
     }
 
-    /** Who was decided on: one at the most. */
     @Override
     public Primary primary() {
         if (standing.isNew()) {
@@ -125,10 +123,9 @@ record MasterTracker(
                 : new Primary.Offered(backend, standing.since(), Optional.of(standing.epoch()), standing.proof());
     }
 
-    /** Whether answers are wanted much sooner than in peace: a change may be near. */
     @Override
     public boolean urgent() {
-        FailoverInput now = situation(reports);
+        FailoverInput now = input(reports);
         if (cutOff.urgent(reports.at())) {
             return true;
         }
@@ -143,104 +140,98 @@ record MasterTracker(
                         || timeline.awaits());
     }
 
-    /** The sentinels that are connected. */
+    /** Returns the Sentinels that are connected. */
     Map<SentinelId, Sentinel> heard() {
         return reports.sentinels();
     }
 
-    /** Who counts. */
+    /** Returns the Sentinels that count towards the majority. */
     SentinelQuorum roster() {
         return reports.roster();
     }
 
-    private FailoverInput situation(SentinelReports news) {
-        return new FailoverInput(news.roster(), news.sentinels(), news.roles(), standing, news.at());
+    private FailoverInput input(SentinelReports updated) {
+        return new FailoverInput(updated.roster(), updated.sentinels(), updated.roles(), standing, updated.at());
     }
 
-    /** After one more signal. */
     @Override
     public MasterTracker next(SentinelUpdate signal) {
         return next(signal, FailoverRules::decide);
     }
 
-    /** The same, decided in another way. */
-    MasterTracker next(SentinelUpdate signal, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> election) {
-        SentinelReports news = reports.after(signal, followed);
-        SentinelReports compared = situation(news)
+    /** Returns the tracker after one more signal, decided by the given rules instead of {@link FailoverRules}. */
+    MasterTracker next(SentinelUpdate signal, BiFunction<FailoverInput, Set<Endpoint>, FailoverDecision> rules) {
+        SentinelReports updated = reports.after(signal, followed);
+        SentinelReports compared = input(updated)
                 .named()
-                .map(named -> news.compared(named.epoch()))
-                .orElse(news);
-        FailoverInput situation = situation(compared);
-        FailoverDecision next = election.apply(situation, followed.listed().keySet());
-        return decided(
-                situation,
-                compared,
-                next,
-                watched(signal, situation, next),
-                timeline.after(signal, followed, standing));
+                .map(named -> updated.compared(named.epoch()))
+                .orElse(updated);
+        FailoverInput input = input(compared);
+        FailoverDecision next = rules.apply(input, followed.listed().keySet());
+        return decided(input, compared, next, watched(signal, input, next), timeline.after(signal, followed, standing));
     }
 
-    private CutOffWatch watched(SentinelUpdate signal, FailoverInput situation, FailoverDecision next) {
-        Instant now = situation.now();
+    private CutOffWatch watched(SentinelUpdate signal, FailoverInput input, FailoverDecision next) {
+        Instant now = input.now();
         // A service with one backend has no replica that the others could promote.
         if (next instanceof FailoverDecision.Offer || followed.listed().size() < 2) {
             return CutOffWatch.begin(now);
         }
-        boolean resumed = situation.roles().listening().equals(now);
-        CutOffWatch watch = (resumed ? cutOff.resumed(now) : cutOff).after(signal, situation);
-        return watch.cut().isPresent() && proven(situation, next) && !situation.failing() ? watch.upheld() : watch;
+        boolean resumed = input.roles().listening().equals(now);
+        CutOffWatch watch = (resumed ? cutOff.resumed(now) : cutOff).after(signal, input);
+        return watch.cut().isPresent() && proven(input, next) && !input.failing() ? watch.upheld() : watch;
     }
 
     private MasterTracker decided(
-            FailoverInput situation,
-            SentinelReports news,
+            FailoverInput input,
+            SentinelReports updated,
             FailoverDecision next,
             CutOffWatch watch,
             FailoverHistory steps) {
-        Instant now = news.at();
-        boolean majority = situation.quorate();
+        Instant now = updated.at();
+        boolean majority = input.quorate();
         Instant last = majority || majorityAt.isAfter(now) ? now : majorityAt;
-        Instant silent = news.roles().listening().isAfter(last) ? news.roles().listening() : last;
+        Instant silent =
+                updated.roles().listening().isAfter(last) ? updated.roles().listening() : last;
         boolean out = followed.isolation()
                 .filter(limit -> !silent.plus(limit).isAfter(now))
                 .isPresent();
-        boolean back = majority && (!isolated || proven(situation, next));
+        boolean back = majority && (!isolated || proven(input, next));
         return new MasterTracker(
                 followed,
-                standing(next, now).withoutStale(situation::replicates),
-                news,
+                standing(next, now).withoutStale(input::replicates),
+                updated,
                 next,
                 last,
                 out || (isolated && !back),
                 watch,
                 serving,
-                told(situation, next, steps).ruled(next, standing, followed, now));
+                withAbandoned(input, next, steps).ruled(next, standing, followed, now));
     }
 
-    private static FailoverHistory told(FailoverInput situation, FailoverDecision next, FailoverHistory steps) {
-        return next instanceof FailoverDecision.Confirm confirm && !situation.failing()
-                ? steps.settled(situation.now(), confirm.reason())
+    private static FailoverHistory withAbandoned(FailoverInput input, FailoverDecision next, FailoverHistory steps) {
+        return next instanceof FailoverDecision.Confirm confirm && !input.failing()
+                ? steps.settled(input.now(), confirm.reason())
                 : steps;
     }
 
-    /** Whom we stopped offering is offered again only on the proof that a new one needs. */
-    private boolean proven(FailoverInput situation, FailoverDecision next) {
+    /** Returns true if a withheld primary may be offered again, which takes the same proof as a new primary. */
+    private boolean proven(FailoverInput input, FailoverDecision next) {
         return switch (next) {
             case FailoverDecision.Offer offer -> true;
             case FailoverDecision.Confirm confirm ->
-                standing.primary().filter(situation::saysMaster).isPresent();
+                standing.primary().filter(input::saysMaster).isPresent();
             case FailoverDecision.Depose depose -> true;
-            case FailoverDecision.Keep keep -> upheld(situation);
+            case FailoverDecision.Keep keep -> upheld(input);
         };
     }
 
-    /** It is named still, at an epoch before the one that we count from. */
-    private boolean upheld(FailoverInput situation) {
-        return situation
-                .named()
+    /** Returns true if the majority still names the present primary, though at an earlier epoch than the saved one. */
+    private boolean upheld(FailoverInput input) {
+        return input.named()
                 .filter(named -> standing.is(named.address())
-                        && !situation.latest().after(named.epoch())
-                        && situation.saysMaster(named.address()))
+                        && !input.latest().after(named.epoch())
+                        && input.saysMaster(named.address()))
                 .isPresent();
     }
 

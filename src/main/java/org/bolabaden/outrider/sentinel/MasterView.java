@@ -4,11 +4,11 @@ import java.util.Set;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * What one sentinel holds of a master: its answer to {@code SENTINEL MASTER}.
+ * One Sentinel's view of a master, from its answer to {@code SENTINEL MASTER}.
  *
- * @param address whom it names as the primary: the backend's own address in the registry where it is one
- * @param epoch of that configuration
- * @param flags of those that it has set, what matters here
+ * @param address the primary that it names; spelled as in the registry if that server is a listed backend
+ * @param epoch the epoch of that configuration
+ * @param flags those of the master's flags that matter here
  */
 public record MasterView(Endpoint address, Epoch epoch, Set<Flag> flags) {
     public MasterView {
@@ -17,15 +17,15 @@ public record MasterView(Endpoint address, Epoch epoch, Set<Flag> flags) {
 
     /** Flags of a master. */
     public enum Flag {
-        /** {@code s_down}. */
+        /** Sentinel's flag {@code s_down}: this Sentinel considers the primary down. */
         SUBJECTIVELY_DOWN,
-        /** {@code o_down}. */
+        /** Sentinel's flag {@code o_down}: a quorum considers the primary down. */
         OBJECTIVELY_DOWN,
-        /** {@code failover_in_progress}: this sentinel leads one. */
+        /** Sentinel's flag {@code failover_in_progress}: this Sentinel leads a failover. */
         FAILOVER_IN_PROGRESS
     }
 
-    /** Whether the sentinel sees nothing wrong with it. */
+    /** Returns true if the Sentinel sees nothing wrong with the primary. */
     boolean calm() {
         return flags.isEmpty();
     }

@@ -8,23 +8,23 @@ import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.redis.ConnectionTarget;
 import org.bolabaden.outrider.registry.Endpoint;
 
-/** Tells once of each server that needs no login though one is configured for it. To be used on one event loop alone. */
+/** Logs once for each server that needs no login although one is configured. Confined to one event loop. */
 final class OpenServers implements Consumer<ConnectionTarget> {
-    // More than any fleet has.
+    // Bounds the servers that are remembered; no fleet has this many.
     private static final int MOST = 1_024;
 
     private final EventSink events;
-    private final Set<Endpoint> told = new HashSet<>();
+    private final Set<Endpoint> reported = new HashSet<>();
 
     OpenServers(EventSink events) {
         this.events = events;
     }
 
     @Override
-    public void accept(ConnectionTarget place) {
-        if (told.size() < MOST && told.add(place.address())) {
+    public void accept(ConnectionTarget target) {
+        if (reported.size() < MOST && reported.add(target.address())) {
             events.emit(Event.info("login_not_needed")
-                    .backend(place.address())
+                    .backend(target.address())
                     .reason("it has no password, or not this user: it is asked without the login that is configured for"
                             + " it"));
         }

@@ -9,36 +9,36 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * Passes on what one sentinel says to who follows one service, in an order that makes sense there: first a view, then what
- * was published since it was subscribed to. A signal that finds no room makes the next view a first one again.
+ * Passes one Sentinel's signals on to one service's tracker in order: first a view of the master, then the events
+ * published since the subscription. Events that find the buffer full are held until the next view.
  */
 final class OrderedSignals {
-    // A failover is some 20 events; those of other masters that fail over at once come on top.
+    // Bounds the held events. A failover has some 20, and several masters can fail over at once.
     private static final int MOST_HELD = 256;
 
     private final Endpoint address;
     private final Predicate<SentinelUpdate> out;
     private final Deque<SentinelUpdate> held = new ArrayDeque<>();
     private Optional<SentinelId> shown = Optional.empty();
-    private Optional<SentinelUpdate.Lost> owed = Optional.empty();
+    private Optional<SentinelUpdate.Lost> pendingLoss = Optional.empty();
 
     /**
-     * To one service.
+     * Creates the relay from one Sentinel to one service.
      *
-     * @param address where the sentinel is reached
-     * @param out takes a signal, or says that it has no room
+     * @param address where the Sentinel is reached
+     * @param out takes a signal, or returns false if it has no room
      */
     OrderedSignals(Endpoint address, Predicate<SentinelUpdate> out) {
         this.address = address;
         this.out = out;
     }
 
-    /** Whom the service has heard, and not lost. */
+    /** Returns the Sentinel that the service's tracker has heard and not lost since. */
     Optional<SentinelId> shown() {
         return shown;
     }
 
-    /** What it holds. Whether that found room; if not, the sentinel is to be asked again. */
+    /** Passes on the Sentinel's view. Returns false if the buffer is full; the Sentinel must then be asked again. */
     boolean viewed(Instant at, SentinelId id, MasterView view, Map<SentinelId, Endpoint> others) {
         if (shown.filter(other -> !other.equals(id)).isPresent()) {
             lost(at);
@@ -56,7 +56,7 @@ final class OrderedSignals {
         return true;
     }
 
-    /** What it published. Whether that was passed on, or waits for the first view. */
+    /** Passes on an event of the Sentinel. Returns true if it was passed on, or is held until the first view. */
     boolean heard(Instant at, SentinelId id, SentinelEvent event) {
         SentinelUpdate signal = new SentinelUpdate.Heard(at, id, address, event);
         if (shown.isPresent() && held.isEmpty() && out.test(signal)) {
@@ -69,19 +69,19 @@ final class OrderedSignals {
         return shown.isEmpty();
     }
 
-    /** It is not heard any more. */
+    /** Reports that the connection to the Sentinel was lost. */
     void lost(Instant at) {
         held.clear();
-        shown.ifPresent(id -> owed = Optional.of(new SentinelUpdate.Lost(at, id, address)));
+        shown.ifPresent(id -> pendingLoss = Optional.of(new SentinelUpdate.Lost(at, id, address)));
         shown = Optional.empty();
         settled();
     }
 
-    /** Passes on a loss that found no room. Whether none is left. */
+    /** Retries a report of a lost Sentinel that found the buffer full. Returns true if none is pending any more. */
     boolean settled() {
-        if (owed.filter(out).isPresent()) {
-            owed = Optional.empty();
+        if (pendingLoss.filter(out).isPresent()) {
+            pendingLoss = Optional.empty();
         }
-        return owed.isEmpty();
+        return pendingLoss.isEmpty();
     }
 }

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.registry.BackendId;
 
-/** Which backend of a service may have its sessions: one at the most. */
+/** The one backend of a service that may get its sessions, or the reason why there is none. */
 public sealed interface Primary {
-    /** Why, in one line for people. */
+    /** Explains the state of the primary in one line for operators. */
     String reason();
 
     /** The backend that is offered; empty: none is. */
@@ -16,9 +16,9 @@ public sealed interface Primary {
     }
 
     /**
-     * Nothing is proven yet: what served before we came goes on, and nobody else begins.
+     * No primary is proven yet. The backends that served before Outrider started go on, and no other backend starts.
      *
-     * @param serving what HAProxy had ready when we first met it; a plan leaves these as they are
+     * @param serving the backends that HAProxy had ready when it first answered; a plan leaves them as they are
      */
     record Unknown(Set<BackendId> serving, String reason) implements Primary {
         public Unknown {
@@ -27,11 +27,11 @@ public sealed interface Primary {
     }
 
     /**
-     * This one, and no other.
+     * This backend is the primary, and no other backend gets sessions.
      *
-     * @param since when it was offered first
-     * @param epoch of the failover, or of the configuration, that made it primary; empty: no sentinel has to do with it
-     * @param proof what stands behind it
+     * @param since when it was first offered
+     * @param epoch the epoch of the failover or configuration that made it primary; empty without Sentinels
+     * @param proof the evidence that it is the primary
      */
     record Offered(BackendId backend, Instant since, Optional<Epoch> epoch, String proof) implements Primary {
         @Override
@@ -41,9 +41,9 @@ public sealed interface Primary {
     }
 
     /**
-     * Nobody: the last one is known to be stale or may be, and no other is proven.
+     * No backend gets sessions: the last primary is or may be stale, and no other is proven.
      *
-     * @param since when it was withdrawn
+     * @param since when the last primary was withdrawn
      */
     record Withheld(Instant since, String reason) implements Primary {}
 }

@@ -6,17 +6,17 @@ import java.util.Set;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Endpoint;
 
-/** Finds out who a service's primary is, in one of the ways that there are. Immutable and pure. */
+/** Finds a service's primary through Sentinels, by {@code ROLE}, or from the registry. Immutable and pure. */
 sealed interface PrimaryDetector permits MasterTracker, RolePrimaryDetector, ConfiguredPrimary {
-    /** After one more signal. */
+    /** Returns the detector's state after one more signal. */
     default PrimaryDetector next(SentinelUpdate signal) {
         return this;
     }
 
-    /** Who it is: one at the most. */
+    /** Returns the service's primary; at most one backend is offered. */
     Primary primary();
 
-    /** The address of the one that is offered. */
+    /** Returns the address of the offered primary. */
     default Optional<Endpoint> offeredAt() {
         return primary()
                 .offered()
@@ -26,35 +26,35 @@ sealed interface PrimaryDetector permits MasterTracker, RolePrimaryDetector, Con
                         .findFirst());
     }
 
-    /** Whether answers are wanted soon. */
+    /** Returns true if the primary may change soon, so that the servers must be asked more often. */
     default boolean urgent() {
         return false;
     }
 
-    /** What must not be forgotten. */
+    /** Returns the decision that must survive a restart. */
     default CurrentPrimary standing() {
         return CurrentPrimary.NONE;
     }
 
-    /** What happened. */
+    /** Returns the history of the service's failovers. */
     default FailoverHistory timeline() {
         return FailoverHistory.NONE;
     }
 
-    /** Whose it is, and who is listed. */
+    /** Returns the service that is tracked, with its listed backends. */
     TrackedMaster followed();
 
-    /** Knowing what HAProxy has ready; it matters only while nothing was ever decided. */
+    /** Returns a copy that knows which backends HAProxy has ready. They matter only until the first decision. */
     default PrimaryDetector adopting(Set<BackendId> ready) {
         return this;
     }
 
-    /** Without what was decided before. The backend that serves goes on until a primary is proven. */
+    /** Returns a copy without the earlier decisions. The backend that serves goes on until a primary is proven. */
     default PrimaryDetector forgetting() {
         return this;
     }
 
-    /** Why nothing changes although it seems that it should; empty: there is no such reason. */
+    /** Returns the conflict that keeps the primary from changing, such as two servers that say master, if any. */
     default Optional<String> contested() {
         return Optional.empty();
     }

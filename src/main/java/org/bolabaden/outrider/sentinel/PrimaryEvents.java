@@ -10,13 +10,13 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.sentinel.Failover.Kind;
 import org.jspecify.annotations.Nullable;
 
-/** Which steps of a primary's life are events. Pure: edges between two states of one service. */
+/** Derives the events about a primary by comparing two states of one service. Pure. */
 public final class PrimaryEvents {
-    private static final String NOBODY = "none";
+    private static final String NO_PRIMARY = "none";
 
     private PrimaryEvents() {}
 
-    /** What a signal began or ended, before anything is in force. */
+    /** Returns the events for a failover or conflict that a signal began or ended, before a decision is in force. */
     public static List<Event> seen(PrimaryTracker.Step step) {
         PrimaryDetector after = step.after();
         ServiceName service = after.followed().service();
@@ -53,7 +53,7 @@ public final class PrimaryEvents {
                 .map(one -> one.steps().getFirst());
     }
 
-    /** Why the failover that went on does not any more. */
+    /** Returns why the failover ended without a new primary, if it did so in this step. */
     public static Optional<String> abandoned(PrimaryTracker.Step step) {
         return abandoned(
                 step.before().timeline().current(), step.after().timeline().current());
@@ -73,9 +73,9 @@ public final class PrimaryEvents {
     }
 
     /**
-     * What came into force.
+     * Returns the event for a primary that is newly offered or withheld.
      *
-     * @param before what was in force; null: nothing of this service
+     * @param before the state that was in force; null if the service is new
      */
     public static Optional<Event> published(@Nullable PrimaryDetector before, PrimaryDetector after) {
         Primary was = before == null ? new Primary.Unknown(java.util.Set.of(), "") : before.primary();
@@ -83,7 +83,7 @@ public final class PrimaryEvents {
         String from = Optional.ofNullable(before)
                 .flatMap(PrimaryDetector::offeredAt)
                 .map(Endpoint::toString)
-                .orElse(NOBODY);
+                .orElse(NO_PRIMARY);
         Primary is = after.primary();
         if (is instanceof Primary.Offered now && !was.offered().equals(now.offered())) {
             Event event = Event.info("primary_offered")
@@ -96,13 +96,13 @@ public final class PrimaryEvents {
         if (is instanceof Primary.Withheld now && !(was instanceof Primary.Withheld)) {
             return Optional.of(Event.warn("primary_withheld")
                     .service(service)
-                    .change(from, NOBODY)
+                    .change(from, NO_PRIMARY)
                     .reason(now.reason()));
         }
         return Optional.empty();
     }
 
-    /** From the first sign to the offer. */
+    /** Returns the time from the first sign of the failover to the offer of the new primary. */
     private static Optional<Duration> took(FailoverHistory timeline) {
         Optional<Failover> current = timeline.current().filter(one -> one.from().isPresent());
         return current.flatMap(one -> one.at(Kind.OFFERED))

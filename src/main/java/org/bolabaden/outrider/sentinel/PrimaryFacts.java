@@ -22,7 +22,7 @@ record PrimaryFacts(Optional<MinReplicas> minReplicas, Optional<Boolean> snapsho
         return new PrimaryFacts(minReplicas, snapshots, Optional.of(found));
     }
 
-    /** Whether it is known to keep its data in memory only. */
+    /** Returns true if the primary is known to keep its data in memory only. */
     boolean lacksPersistence() {
         return snapshots.equals(Optional.of(false))
                 && info.filter(known -> !known.appendOnly()).isPresent();

@@ -21,26 +21,27 @@ import org.bolabaden.outrider.redis.Reply;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * A planned move of a primary that loses no acknowledged write. After a bare {@code SENTINEL FAILOVER} the old primary takes
- * writes for ten seconds, and drops them when it becomes a replica. So, in this order:
+ * A planned move of a primary that loses no acknowledged write. After a bare {@code SENTINEL FAILOVER} the old primary
+ * takes writes for ten seconds, and drops them when it becomes a replica. So, in this order:
  *
  * <ol>
  *   <li>every other server that answers is a connected replica, for the sentinels may choose any of them;
  *   <li>the primary holds writes back ({@code CLIENT PAUSE WRITE}), and the replicas reach its offset;
- *   <li>the sentinels fail over, and the new primary is proven as ever;
+ *   <li>the sentinels fail over, and the new primary is proven as usual;
  *   <li>the old one is made its replica, and its clients are cut: what was held back fails unanswered.
  * </ol>
  *
- * <p>The sentinels cannot do the last step in time: their hello is a {@code PUBLISH}, which the pause holds back with all that
- * they send after it. A primary that cannot be paused is moved without, with a warning. Blocks; one instance for one move.
+ * <p>The sentinels cannot do the last step in time: their hello is a {@code PUBLISH}, which the pause holds back with
+ * all that they send after it. A primary that cannot be paused is moved without the pause, with a warning. Blocks; one
+ * instance for one move.
  */
 final class PrimaryMove {
     // A former primary that was restarted says master for ten seconds, and is then synchronised.
     private static final Duration LONGEST_CONNECTING = Duration.ofSeconds(20);
-    // Short: sentinels take a primary that is paused for down-after-milliseconds for dead.
+    // The wait is short, because Sentinels take a primary that is paused for down-after-milliseconds for dead.
     private static final Duration LONGEST_CATCHING_UP = Duration.ofSeconds(1);
     private static final Duration LONGEST_FAILOVER = Duration.ofSeconds(30);
-    // Renewed at each look, so that it ends soon after a sidecar that dies.
+    // The pause of writes is renewed at each poll, so that it ends soon if this process dies.
     private static final Duration PAUSE = Duration.ofSeconds(5);
     private static final Duration LONGEST_ASKING = Duration.ofSeconds(5);
     private static final Duration ANSWER = Duration.ofSeconds(2);
@@ -54,7 +55,11 @@ final class PrimaryMove {
     private final Consumer<String> unsafe;
     private boolean paused;
 
-    /** @param offered where the primary is that is proven now */
+    /**
+     * Prepares one move of a primary.
+     *
+     * @param offered supplies the address of the primary that is proven now
+     */
     PrimaryMove(
             SentinelConnector connector,
             WatchedService watch,
@@ -80,10 +85,10 @@ final class PrimaryMove {
     }
 
     /**
-     * Moves it.
+     * Moves the primary to another server.
      *
-     * @param forced also while a replica lacks writes
-     * @return what is in the way; empty: another primary is proven
+     * @param forced whether to move even while a replica lacks writes
+     * @return why the move failed; empty if another primary is proven
      */
     Optional<String> run(boolean forced) throws InterruptedException {
         try {
@@ -95,7 +100,7 @@ final class PrimaryMove {
             return Optional.of(String.valueOf(failed.getMessage()));
         } finally {
             if (paused) {
-                // Else it ends by itself.
+                // If this command fails, the pause runs out by itself.
                 tries(old, "CLIENT", "UNPAUSE");
             }
         }
@@ -104,7 +109,7 @@ final class PrimaryMove {
     private void holdWrites(boolean forced) throws Failed, InterruptedException {
         List<Endpoint> replicas = new ArrayList<>();
         for (Endpoint server : watch.listed().keySet()) {
-            // One that does not answer could not be proven to be the primary either.
+            // A server that does not answer is skipped: it could not be proven to be the primary either.
             if (!server.equals(old) && tries(server, "ROLE").isPresent()) {
                 replicas.add(server);
             }
@@ -128,7 +133,7 @@ final class PrimaryMove {
         }
     }
 
-    /** The offset at which the primary stands still; empty: it cannot be paused. */
+    /** Pauses writes and returns the primary's offset, or empty if the primary cannot be paused. */
     private OptionalLong pause() throws Failed, InterruptedException {
         try {
             ask(old, pausing());
@@ -152,7 +157,7 @@ final class PrimaryMove {
         return ReplyParser.offset(role.words());
     }
 
-    /** The first that is no connected replica at that offset in time. */
+    /** Waits for the replicas, and returns the first one that is not connected and at this offset in time. */
     private Optional<Endpoint> awaitOffset(List<Endpoint> replicas, long offset, Duration within)
             throws InterruptedException {
         long until = System.nanoTime() + within.toNanos();
@@ -197,18 +202,20 @@ final class PrimaryMove {
                 + " s: look at 'outrider failovers'");
     }
 
-    /** What a sentinel does with a former primary, and does not once that one follows the new one. */
+    /**
+     * Makes the old primary a replica and cuts its clients. The Sentinels skip both once it follows the new primary.
+     */
     private void demote(Endpoint next) throws InterruptedException {
         if (!paused) {
             return;
         }
-        // Until it is a replica the pause must not be ended: what it holds back would be acknowledged.
+        // The pause must last until the old primary is a replica, or the writes held back would be acknowledged.
         paused = false;
         try {
             String host = use(next, link -> Future.succeededFuture(link.remoteAddress()));
             ask(old, "REPLICAOF", host, Integer.toString(next.port()));
             paused = true;
-            // One without a file refuses.
+            // A server without a configuration file refuses this command, which does no harm.
             tries(old, "CONFIG", "REWRITE");
             ask(old, "CLIENT", "KILL", "TYPE", "normal");
             ask(old, "CLIENT", "KILL", "TYPE", "pubsub");
@@ -238,16 +245,16 @@ final class PrimaryMove {
                 .reason(warning));
     }
 
-    private Optional<Reply> tries(Endpoint server, String... words) throws InterruptedException {
+    private Optional<Reply> tries(Endpoint server, String... command) throws InterruptedException {
         try {
-            return Optional.of(ask(server, words));
+            return Optional.of(ask(server, command));
         } catch (Failed silent) {
             return Optional.empty();
         }
     }
 
-    private Reply ask(Endpoint server, String... words) throws Failed, InterruptedException {
-        return use(server, link -> link.ask(ANSWER, words));
+    private Reply ask(Endpoint server, String... command) throws Failed, InterruptedException {
+        return use(server, link -> link.ask(ANSWER, command));
     }
 
     private <T> T use(Endpoint server, Function<RedisConnection, Future<T>> what) throws Failed, InterruptedException {

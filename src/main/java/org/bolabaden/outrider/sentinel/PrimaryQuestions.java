@@ -8,8 +8,8 @@ import org.bolabaden.outrider.redis.RedisConnection;
 import org.bolabaden.outrider.redis.Reply;
 
 /**
- * Asks an offered primary for its {@link PrimaryFacts} on one connection: at once, and then at intervals. A restart ends the
- * connection, so the first answers of the next one show it. To be used on its event loop alone.
+ * Asks an offered primary for its {@link PrimaryFacts} on one connection: at once, and then at intervals. A restart
+ * ends the connection, so the first answers of the next one show it. To be used on its event loop alone.
  */
 final class PrimaryQuestions {
     private static final Duration ANSWER = Duration.ofMillis(500);

@@ -31,9 +31,9 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.Stage;
 
 /**
- * Knows who is the primary of each service that has one. Signals are taken on the event loop, where they cost microseconds;
- * what they decide comes into force on a thread of its own, which never waits for the disk. Level-triggered: the thread
- * takes the latest state of everything, so that no queue can fill.
+ * Keeps track of the primary of each service that has one. Signals are processed on the event loop, where they cost
+ * microseconds. The resulting decisions come into force on the stage's own thread, which never waits for the disk. That
+ * thread always takes the latest state of everything, so no queue can fill.
  */
 public final class PrimaryStage implements Stage {
     private static final Duration CALM = Duration.ofSeconds(1);
@@ -45,12 +45,12 @@ public final class PrimaryStage implements Stage {
     private final Path file;
     private final EventSink events;
     private final InstantSource clock;
-    private final PrimaryTracker board;
+    private final PrimaryTracker tracker;
     private final Worker worker;
     private final SentinelMetrics metrics;
     private final Map<ServiceName, Long> heardAt = new ConcurrentHashMap<>();
     private final Object moving = new Object();
-    // Of the stage's thread.
+    // Only the stage's thread uses the warnings.
     private final PrimaryWarnings warnings = new PrimaryWarnings();
     private final DataLossWatch dataLoss = new DataLossWatch();
     private volatile List<WatchedService> watches = List.of();
@@ -58,28 +58,28 @@ public final class PrimaryStage implements Stage {
     private volatile AddressRule addresses = AddressRule.ANY;
     private volatile Runnable whenChanged = () -> {};
 
-    // Of whoever publishes.
+    // This lock guards the publishing of decisions, which several threads do.
     private final Object publishing = new Object();
     private final BackgroundWriter disk = new BackgroundWriter("primaries-file");
     private volatile PrimaryStateFile written;
     private Instant writtenAt = Instant.EPOCH;
-    private final StateFile kept;
+    private final StateFile stateFile;
     private Attention attention = new Attention(List.of(), Set.of(), Set.of());
 
-    /** Who is asked, and how often. */
+    /** The services whose servers the connector asks, and which of them it asks more often. */
     private record Attention(Collection<WatchedService> watches, Set<ServiceName> urgent, Set<Endpoint> offered) {}
 
-    /** A stage that knows what was decided before; {@link #start} begins the work. */
+    /** Creates the stage and loads the saved decisions; {@link #start} begins the work. */
     public PrimaryStage(SentinelConnector connector, Path stateDirectory, EventSink events, InstantSource clock) {
         this.connector = connector;
         this.file = PrimaryStateFile.in(stateDirectory);
         this.events = events;
         this.clock = clock;
-        this.kept = new StateFile(events, "a restart now would forget what was decided");
+        this.stateFile = new StateFile(events, "a restart now would forget what was decided");
         this.written = read();
-        this.board = new PrimaryTracker(written);
+        this.tracker = new PrimaryTracker(written);
         this.metrics = new SentinelMetrics(connector::sentinels, () -> inForce);
-        // After a bug, what is in force stays, and the next turn comes.
+        // After an unexpected exception, the present primaries stay in force and the loop goes on.
         this.worker = new Worker(
                 "primaries",
                 LONGEST_TURN,
@@ -100,10 +100,10 @@ public final class PrimaryStage implements Stage {
     }
 
     /**
-     * To be called before the start.
+     * Wires the stage; call this before it starts.
      *
-     * @param allowed which addresses of a name may be connected to
-     * @param planner is told that another primary is in force
+     * @param allowed which addresses of a host name may be connected to
+     * @param planner is called when another primary comes into force
      */
     public void connect(AddressRule allowed, Runnable planner) {
         addresses = allowed;
@@ -123,22 +123,22 @@ public final class PrimaryStage implements Stage {
                 .toList());
     }
 
-    /** Follows these from now on. */
+    /** Replaces the set of services whose primaries are tracked. */
     void follow(List<WatchedService> services) {
         watches = List.copyOf(services);
-        board.follow(watches, clock.instant());
+        tracker.follow(watches, clock.instant());
         publish();
         worker.wake();
     }
 
     /**
-     * What HAProxy had ready when it was met: it stays until somebody is proven.
+     * Records the backends that HAProxy had ready when it first answered. They serve until a primary is proven.
      *
-     * @return whether that changes what is in force
+     * @return true if this changes the primaries in force
      */
     public boolean adopt(Map<ServiceName, Set<BackendId>> ready) {
         Map<ServiceName, Primary> before = primaries();
-        ready.forEach(board::adopt);
+        ready.forEach(tracker::adopt);
         publish();
         return !before.equals(primaries());
     }
@@ -149,23 +149,23 @@ public final class PrimaryStage implements Stage {
      * @return false: nothing is saved, because the service has no primary or the registry names it
      */
     public boolean forget(ServiceName service) {
-        if (!board.snapshot().memory().services().containsKey(service)) {
+        if (!tracker.snapshot().memory().services().containsKey(service)) {
             return false;
         }
         events.emit(Event.info("primary_forgotten").service(service).reason("an operator asked for it"));
-        board.forget(service, clock.instant());
+        tracker.forget(service, clock.instant());
         publish();
         return true;
     }
 
-    /** One signal. Never blocks; any thread. */
+    /** Processes one signal of a Sentinel or Redis server. Never blocks; any thread may call it. */
     public void heard(ServiceUpdate signal) {
         heardAt.put(signal.service(), System.nanoTime());
         accept(signal);
     }
 
     private void accept(ServiceUpdate signal) {
-        board.accept(signal).ifPresent(step -> {
+        tracker.accept(signal).ifPresent(step -> {
             PrimaryEvents.seen(step).forEach(events::emit);
             PrimaryEvents.abandoned(step).ifPresent(why -> metrics.count(signal.service(), SentinelMetrics.ABANDONED));
             if (step.matters()) {
@@ -174,12 +174,14 @@ public final class PrimaryStage implements Stage {
         });
     }
 
-    /** Something was done about a failover: applied, cut. Never blocks; any thread. */
+    /**
+     * Records a step that HAProxy took in a failover, such as cutting sessions. Never blocks; any thread may call it.
+     */
     public void noted(ServiceName service, Failover.Kind kind, Instant at, String detail) {
         heard(new ServiceUpdate(service, new SentinelUpdate.Noted(at, kind, detail)));
     }
 
-    /** Who is the primary of each service that has one: what is in force. */
+    /** Returns the primary in force for each service that has one. */
     public Map<ServiceName, Primary> primaries() {
         return inForce.primaries();
     }
@@ -196,9 +198,9 @@ public final class PrimaryStage implements Stage {
     }
 
     /**
-     * Where the primary is that is offered for the service.
+     * Returns the address of the service's offered primary.
      *
-     * @param service empty: the only one that has a primary
+     * @param service the service; empty means the only service that has a primary
      */
     public Optional<Endpoint> offeredAt(Optional<ServiceName> service, Registry registry) {
         Map<ServiceName, Primary> all = primaries();
@@ -221,26 +223,27 @@ public final class PrimaryStage implements Stage {
                         .findFirst());
     }
 
-    /** The services whose offered primary is among those. */
-    public List<ServiceName> offeredAmong(Predicate<BackendId> those) {
+    /** Returns the services whose offered primary is one of the given backends. */
+    public List<ServiceName> offeredAmong(Predicate<BackendId> backends) {
         return primaries().entrySet().stream()
-                .filter(entry -> entry.getValue() instanceof Primary.Offered offered && those.test(offered.backend()))
+                .filter(entry ->
+                        entry.getValue() instanceof Primary.Offered offered && backends.test(offered.backend()))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    /** Whether a primary that is not among those is offered for the service. */
-    public boolean isOfferedBeside(ServiceName service, Predicate<BackendId> those) {
-        return primaries().get(service) instanceof Primary.Offered offered && !those.test(offered.backend());
+    /** Returns true if the service's offered primary is not one of the given backends. */
+    public boolean isOfferedBeside(ServiceName service, Predicate<BackendId> backends) {
+        return primaries().get(service) instanceof Primary.Offered offered && !backends.test(offered.backend());
     }
 
     /**
-     * Has the sentinels of the service elect another primary, if the present one is among those. Blocks until that one is
-     * proven; one move at a time.
+     * Makes the service's Sentinels elect another primary if the present one is among the leaving backends. Blocks
+     * until the new primary is proven; one move runs at a time.
      *
-     * @param forced also while a replica lacks writes
-     * @param unsafe is told why writes may be lost, as the event log is
-     * @return what is in the way; empty: nothing
+     * @param forced whether to move even while a replica lacks writes
+     * @param unsafe receives each warning that writes may be lost, as the event log does
+     * @return why the move failed; empty if it succeeded or was not needed
      */
     public Optional<String> move(
             ServiceName service, Predicate<BackendId> leaving, boolean forced, Consumer<String> unsafe)
@@ -267,9 +270,9 @@ public final class PrimaryStage implements Stage {
         }
     }
 
-    /** All that is known about each of them. */
+    /** Returns the full status of each service's primary. */
     public Map<ServiceName, PrimaryStatus> statuses() {
-        return board.snapshot().statuses(connector);
+        return tracker.snapshot().statuses(connector);
     }
 
     /** The primaries that lost data in a restart within the last hour. */
@@ -277,14 +280,13 @@ public final class PrimaryStage implements Stage {
         return dataLoss.losses();
     }
 
-    /** Its series. */
     public SentinelMetrics metrics() {
         return metrics;
     }
 
     /**
-     * Whether the service needs a tick to see time pass. On a busy machine a tick can overtake a signal of the event loop.
-     * That looks like a clock that was set back, and each wait for a silent server would start again.
+     * Whether the service needs a tick to see time pass. On a busy machine a tick can overtake a signal of the event
+     * loop. That looks like a clock that was set back, and each wait for a silent server would start again.
      */
     private boolean isQuiet(ServiceName service) {
         Long last = heardAt.get(service);
@@ -293,7 +295,7 @@ public final class PrimaryStage implements Stage {
 
     private Duration turn() {
         Instant now = clock.instant();
-        Set<ServiceName> services = board.snapshot().services();
+        Set<ServiceName> services = tracker.snapshot().services();
         heardAt.keySet().retainAll(services);
         services.stream()
                 .filter(this::isQuiet)
@@ -304,13 +306,13 @@ public final class PrimaryStage implements Stage {
         return inForce.urgent().isEmpty() ? CALM : URGENT;
     }
 
-    /** Puts what is decided into force, and has it saved afterwards. */
+    /** Puts the latest decisions into force, and then has them saved in the background. */
     private void publish() {
         synchronized (publishing) {
-            PrimaryTracker.Snapshot next = board.snapshot();
+            PrimaryTracker.Snapshot next = tracker.snapshot();
             PrimaryTracker.Snapshot before = inForce;
             inForce = next;
-            next.since(before).forEach(this::told);
+            next.since(before).forEach(this::report);
             if (!before.primaries().equals(next.primaries())) {
                 whenChanged.run();
             }
@@ -322,22 +324,22 @@ public final class PrimaryStage implements Stage {
         }
     }
 
-    private void told(Event event) {
+    private void report(Event event) {
         events.emit(event);
         ServiceName service = new ServiceName(event.service().orElseThrow());
         metrics.count(
                 service, event.name().equals("primary_offered") ? SentinelMetrics.OFFERED : SentinelMetrics.WITHHELD);
     }
 
-    /** Runs on the thread of {@link #disk}. */
+    /** Saves the decisions if they have changed. Runs on the thread of {@link #disk}. */
     private void write(PrimaryStateFile next) {
         boolean decided = !next.decidesLike(written);
-        boolean told = !next.equals(written) && clock.instant().isAfter(writtenAt.plus(CALM));
-        if (!decided && !told) {
+        boolean historyDue = !next.equals(written) && clock.instant().isAfter(writtenAt.plus(CALM));
+        if (!decided && !historyDue) {
             return;
         }
         writtenAt = clock.instant();
-        if (kept.write(() -> next.write(file))) {
+        if (stateFile.write(() -> next.write(file))) {
             written = next;
         }
     }

@@ -21,9 +21,9 @@ import org.bolabaden.outrider.observe.Worded;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.ServiceName;
 
-/** What was decided about all primaries, as it is on the disk: one small file. */
+/** The content of {@code primaries.json}, which holds the saved decisions about all primaries. */
 public record PrimaryStateFile(Map<ServiceName, SavedPrimary> services) {
-    /** Nothing. */
+    /** The state without any saved primary. */
     public static final PrimaryStateFile NONE = new PrimaryStateFile(Map.of());
 
     private static final String NAME = "primaries.json";
@@ -33,33 +33,33 @@ public record PrimaryStateFile(Map<ServiceName, SavedPrimary> services) {
         services = Map.copyOf(services);
     }
 
-    /** The file in that state directory. */
+    /** Returns the path of {@code primaries.json} in the state directory. */
     public static Path in(Path stateDirectory) {
         return stateDirectory.resolve(NAME);
     }
 
-    /** Who was the primary of a service; empty: nobody, or it is not known. */
+    /** Returns the saved primary of a service, or empty if it had none or none is known. */
     public Optional<Endpoint> primary(ServiceName service) {
         return Optional.ofNullable(services.get(service))
                 .flatMap(one -> one.standing().primary());
     }
 
-    /** Whether everything that decisions depend on is the same; what is told of past failovers may differ. */
+    /** Returns true if both states hold the same decisions; their histories of failovers may differ. */
     public boolean decidesLike(PrimaryStateFile other) {
-        return standings().equals(other.standings());
+        return decisions().equals(other.decisions());
     }
 
-    private Map<ServiceName, CurrentPrimary> standings() {
+    private Map<ServiceName, CurrentPrimary> decisions() {
         Map<ServiceName, CurrentPrimary> all = new HashMap<>();
         services.forEach((name, one) -> all.put(name, one.standing()));
         return all;
     }
 
     /**
-     * Reads it.
+     * Reads the saved primaries.
      *
-     * @return {@link #NONE} when there is none yet
-     * @throws IOException when it cannot be read, or is not one
+     * @return {@link #NONE} if the file does not exist yet
+     * @throws IOException if the file cannot be read, or does not hold primaries
      */
     public static PrimaryStateFile read(Path file) throws IOException {
         JsonNode root;
@@ -137,9 +137,9 @@ public record PrimaryStateFile(Map<ServiceName, SavedPrimary> services) {
     }
 
     /**
-     * Writes it, whole and on the disk when it returns.
+     * Writes the file atomically; it is on the disk when this method returns.
      *
-     * @throws IOException when it cannot; the file is as it was
+     * @throws IOException if writing fails; the old file then stays
      */
     public void write(Path file) throws IOException {
         ObjectMapper mapper = new ObjectMapper();

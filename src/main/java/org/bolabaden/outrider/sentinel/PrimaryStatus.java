@@ -13,16 +13,16 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * All that is known about one service's primary, at one moment.
+ * Everything that is known about one service's primary at one moment.
  *
- * @param service which
- * @param source by whose word: that of sentinels, of the backends themselves (ROLE), or of the registry (by hand)
- * @param master the name among the sentinels; empty: there are none
- * @param primary who is offered
- * @param sentinels how each stands
- * @param servers what each backend says of itself
- * @param minReplicas what the offered one wants before it takes a write; empty: it does not say
- * @param failovers the last ones, the newest last
+ * @param source how the primary is found: through Sentinels, by the backends' answers to ROLE, or by hand in the
+ *     registry
+ * @param master the master's name among the Sentinels; empty without Sentinels
+ * @param primary the backend that is offered
+ * @param sentinels the status of each Sentinel
+ * @param servers the role that each backend reports
+ * @param minReplicas how many replicas the offered primary needs to take a write; empty if it does not say
+ * @param failovers the recent failovers, the newest last
  */
 public record PrimaryStatus(
         ServiceName service,
@@ -40,16 +40,15 @@ public record PrimaryStatus(
     }
 
     /**
-     * One sentinel.
+     * The status of one Sentinel.
      *
-     * @param address where it is reached
-     * @param id which one it is; empty: not known
-     * @param up whether it is heard
-     * @param since since when it is up or not
-     * @param names whom it names; empty: it has said nothing about this master
-     * @param epoch at which
-     * @param tilt whether it does not trust itself
-     * @param reason what is wrong; empty: nothing
+     * @param id its id; empty if unknown
+     * @param up whether it answers
+     * @param since when {@code up} last changed
+     * @param names the primary that it names; empty if it has said nothing about this master
+     * @param epoch the epoch at which it names that primary
+     * @param tilt whether it is in TILT mode, in which it distrusts its own clock
+     * @param reason what is wrong with it; empty if all is well
      */
     public record OfSentinel(
             Endpoint address,
@@ -62,47 +61,47 @@ public record PrimaryStatus(
             Optional<String> reason) {}
 
     /**
-     * One backend.
+     * The status of one Redis server.
      *
      * @param up whether it answers
-     * @param role what it said last: {@code master}, {@code replica}, or {@code unknown}
-     * @param of whom it follows, as a replica
-     * @param reason what is wrong; empty: nothing
+     * @param role the role that it reported last: {@code master}, {@code replica}, or {@code unknown}
+     * @param of the server that it replicates, if it is a replica
+     * @param reason what is wrong with it; empty if all is well
      */
     public record OfServer(
             BackendId backend, boolean up, String role, Optional<Endpoint> of, Optional<String> reason) {}
 
     static PrimaryStatus of(
-            PrimaryDetector finder,
+            PrimaryDetector detector,
             List<ConnectionStatus> sentinels,
             List<ConnectionStatus> servers,
             Map<Endpoint, Optional<MinReplicas>> minReplicas) {
-        TrackedMaster followed = finder.followed();
+        TrackedMaster followed = detector.followed();
         return new PrimaryStatus(
                 followed.service(),
-                switch (finder) {
-                    case MasterTracker follower -> "sentinel";
+                switch (detector) {
+                    case MasterTracker tracker -> "sentinel";
                     case RolePrimaryDetector byRole -> "role";
                     case ConfiguredPrimary byHand -> "by hand";
                 },
                 Optional.of(followed.master()).filter(name -> !name.isEmpty()),
-                finder.primary(),
-                finder instanceof MasterTracker follower ? sentinels(follower, sentinels) : List.of(),
-                servers(finder, servers),
-                finder.offeredAt().flatMap(address -> minReplicas.getOrDefault(address, Optional.empty())),
-                finder.timeline().all());
+                detector.primary(),
+                detector instanceof MasterTracker tracker ? sentinels(tracker, sentinels) : List.of(),
+                servers(detector, servers),
+                detector.offeredAt().flatMap(address -> minReplicas.getOrDefault(address, Optional.empty())),
+                detector.timeline().all());
     }
 
-    private static List<OfSentinel> sentinels(MasterTracker follower, List<ConnectionStatus> reached) {
+    private static List<OfSentinel> sentinels(MasterTracker tracker, List<ConnectionStatus> reached) {
         return reached.stream()
-                .filter(one -> one.services().contains(follower.followed().service()))
+                .filter(one -> one.services().contains(tracker.followed().service()))
                 .sorted(Comparator.comparing(ConnectionStatus::address))
-                .map(one -> sentinel(one, one.id().map(id -> follower.heard().get(id))))
+                .map(one -> sentinel(one, one.id().map(id -> tracker.heard().get(id))))
                 .toList();
     }
 
     private static OfSentinel sentinel(ConnectionStatus reach, Optional<Sentinel> known) {
-        // One that is reached at two addresses is heard at one of them.
+        // A Sentinel that is reached at two addresses counts as heard at only one of them.
         Optional<Sentinel> heard = known.filter(one -> one.address().equals(reach.address()));
         return new OfSentinel(
                 reach.address(),
@@ -115,21 +114,20 @@ public record PrimaryStatus(
                 reach.reason());
     }
 
-    private static List<OfServer> servers(PrimaryDetector finder, List<ConnectionStatus> reached) {
+    private static List<OfServer> servers(PrimaryDetector detector, List<ConnectionStatus> reached) {
         Set<Endpoint> asked = new HashSet<>();
         List<OfServer> all = new ArrayList<>();
         Optional<Roles> roles =
-                switch (finder) {
-                    case MasterTracker follower ->
-                        Optional.of(follower.reports().roles());
+                switch (detector) {
+                    case MasterTracker tracker -> Optional.of(tracker.reports().roles());
                     case RolePrimaryDetector byRole -> Optional.of(byRole.roles());
                     case ConfiguredPrimary byHand -> Optional.empty();
                 };
         reached.stream()
-                .filter(one -> one.services().contains(finder.followed().service()))
+                .filter(one -> one.services().contains(detector.followed().service()))
                 .filter(one -> asked.add(one.address()))
                 .sorted(Comparator.comparing(ConnectionStatus::address))
-                .forEach(one -> Optional.ofNullable(finder.followed().listed().get(one.address()))
+                .forEach(one -> Optional.ofNullable(detector.followed().listed().get(one.address()))
                         .ifPresent(backend ->
                                 all.add(server(backend, one, roles.flatMap(said -> said.last(one.address()))))));
         return all;

@@ -16,21 +16,21 @@ import org.bolabaden.outrider.registry.PrimarySource;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.jspecify.annotations.Nullable;
 
-/** Who is the primary of every service that has one: one {@link PrimaryDetector} each. Safe for use by several threads. */
+/** Holds one {@link PrimaryDetector} for each service that has a primary. Safe for use by several threads. */
 public final class PrimaryTracker {
     private final Map<ServiceName, SavedPrimary> remembered;
     private volatile Map<ServiceName, PrimaryDetector> finders = Map.of();
 
     /**
-     * An empty one.
+     * Creates a tracker without services.
      *
-     * @param memory what was decided before a restart
+     * @param memory the decisions from before a restart
      */
     public PrimaryTracker(PrimaryStateFile memory) {
         this.remembered = new HashMap<>(memory.services());
     }
 
-    /** Follows these from now on. What was decided is kept while service and source stay the same. */
+    /** Replaces the tracked services. A decision is kept while its service and its source stay the same. */
     public synchronized void follow(Collection<WatchedService> watches, Instant now) {
         Map<ServiceName, PrimaryDetector> next = new HashMap<>();
         for (WatchedService watch : watches) {
@@ -78,22 +78,22 @@ public final class PrimaryTracker {
     }
 
     /**
-     * One more signal; of a service that is not followed it is nothing.
+     * Passes a signal to its service's detector.
      *
-     * @return the finders of the service before and after; empty: it is not followed
+     * @return the detector before and after the signal; empty if the service is not tracked
      */
     public Optional<Step> accept(ServiceUpdate signal) {
-        return change(signal.service(), finder -> finder.next(signal.signal()));
+        return change(signal.service(), detector -> detector.next(signal.signal()));
     }
 
-    /** What HAProxy has ready of it. */
+    /** Records which backends of the service HAProxy has ready. */
     public void adopt(ServiceName service, Set<BackendId> ready) {
-        change(service, finder -> finder.adopting(ready));
+        change(service, detector -> detector.adopting(ready));
     }
 
     /** Forgets what was decided about the service, and decides again from what is known now. */
     void forget(ServiceName service, Instant now) {
-        change(service, finder -> finder.forgetting().next(new SentinelUpdate.Ticked(now)));
+        change(service, detector -> detector.forgetting().next(new SentinelUpdate.Ticked(now)));
     }
 
     private synchronized Optional<Step> change(ServiceName service, UnaryOperator<PrimaryDetector> change) {
@@ -108,14 +108,14 @@ public final class PrimaryTracker {
         return Optional.of(new Step(before, after));
     }
 
-    /** All of them as they are now. */
+    /** Returns the present state of all detectors. */
     public Snapshot snapshot() {
         return new Snapshot(finders);
     }
 
-    /** What one signal did to one service. */
+    /** One service's detector before and after a signal. */
     public record Step(PrimaryDetector before, PrimaryDetector after) {
-        /** Whether anything changed that others are to act on: soon, or at all. */
+        /** Returns true if the decision, the primary or the urgency changed, so that the stage must act. */
         public boolean matters() {
             return !before.standing().equals(after.standing())
                     || before.urgent() != after.urgent()
@@ -123,18 +123,17 @@ public final class PrimaryTracker {
         }
     }
 
-    /** All services with a primary at one moment. */
+    /** The detectors of all services with a primary, at one moment. */
     public record Snapshot(Map<ServiceName, PrimaryDetector> finders) {
         public Snapshot {
             finders = Map.copyOf(finders);
         }
 
-        /** Which services have one. */
         public Set<ServiceName> services() {
             return finders.keySet();
         }
 
-        /** What of this is news to somebody who knows the one before. */
+        /** Returns the events for the primaries that changed since the earlier snapshot. */
         public List<Event> since(Snapshot before) {
             return finders.entrySet().stream()
                     .flatMap(entry ->
@@ -142,14 +141,13 @@ public final class PrimaryTracker {
                     .toList();
         }
 
-        /** Who is the primary of each. */
         public Map<ServiceName, Primary> primaries() {
             Map<ServiceName, Primary> all = new HashMap<>();
-            finders.forEach((service, finder) -> all.put(service, finder.primary()));
+            finders.forEach((service, detector) -> all.put(service, detector.primary()));
             return Map.copyOf(all);
         }
 
-        /** Those of which a change is near. */
+        /** Returns the services whose primary may change soon. */
         public Set<ServiceName> urgent() {
             return finders.entrySet().stream()
                     .filter(entry -> entry.getValue().urgent())
@@ -157,34 +155,34 @@ public final class PrimaryTracker {
                     .collect(Collectors.toUnmodifiableSet());
         }
 
-        /** The addresses of those that are offered. */
+        /** Returns the addresses of the offered primaries. */
         public Set<Endpoint> offered() {
             return finders.values().stream()
-                    .flatMap(finder -> finder.offeredAt().stream())
+                    .flatMap(detector -> detector.offeredAt().stream())
                     .collect(Collectors.toUnmodifiableSet());
         }
 
         /**
-         * All that is known about each.
+         * Returns the full status of each service's primary.
          *
-         * @param connector tells who is reached
+         * @param connector tells which Sentinels and servers are connected
          */
         public Map<ServiceName, PrimaryStatus> statuses(SentinelConnector connector) {
             List<ConnectionStatus> sentinels = connector.sentinels();
             List<ConnectionStatus> servers = connector.servers();
             Map<Endpoint, Optional<MinReplicas>> minReplicas = connector.minReplicas();
             Map<ServiceName, PrimaryStatus> all = new HashMap<>();
-            finders.forEach(
-                    (service, finder) -> all.put(service, PrimaryStatus.of(finder, sentinels, servers, minReplicas)));
+            finders.forEach((service, detector) ->
+                    all.put(service, PrimaryStatus.of(detector, sentinels, servers, minReplicas)));
             return Map.copyOf(all);
         }
 
-        /** What must not be forgotten. */
+        /** Returns the decisions that must survive a restart. */
         public PrimaryStateFile memory() {
             Map<ServiceName, SavedPrimary> all = new HashMap<>();
-            finders.forEach((service, finder) -> {
-                if (!(finder instanceof ConfiguredPrimary)) {
-                    all.put(service, SavedPrimary.of(finder));
+            finders.forEach((service, detector) -> {
+                if (!(detector instanceof ConfiguredPrimary)) {
+                    all.put(service, SavedPrimary.of(detector));
                 }
             });
             return new PrimaryStateFile(all);

@@ -3,12 +3,14 @@ package org.bolabaden.outrider.sentinel;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.Endpoint;
 
-/** What a Redis says of itself: its answer to {@code ROLE}. Proves nothing alone: a returning old primary says master for 10 s. */
+/**
+ * A Redis server's answer to {@code ROLE}. It proves nothing alone: a former primary that returns says master for 10 s.
+ */
 public sealed interface RedisRole {
     /**
-     * It takes writes.
+     * The server is a primary and takes writes.
      *
-     * @param offsets empty: they are not known
+     * @param offsets its replication offsets; empty if unknown
      */
     record Master(Optional<Offsets> offsets) implements RedisRole {
         Master() {
@@ -19,15 +21,15 @@ public sealed interface RedisRole {
     /**
      * How far a primary's replication has come, in bytes.
      *
-     * @param acknowledged by the replica that is furthest; -1: no replica is connected
+     * @param acknowledged the offset of the replica that is furthest; -1 if no replica is connected
      */
     record Offsets(long written, long acknowledged) {}
 
     /**
-     * It follows another.
+     * The server is a replica.
      *
-     * @param of whom: the backend's own address in the registry where it is one
-     * @param linked whether it is connected to it
+     * @param of its primary; spelled as in the registry if that server is a listed backend
+     * @param linked whether it is connected to its primary
      */
     record Replica(Endpoint of, boolean linked) implements RedisRole {}
 }

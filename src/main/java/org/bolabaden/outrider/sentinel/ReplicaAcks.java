@@ -5,8 +5,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Tells from a primary's answers to {@code ROLE} for how long no replica has acknowledged its writes. Replicas acknowledge once
- * a second. All times are those of questions that were answered, so a pause of this process counts for nothing. Pure.
+ * Tells from a primary's answers to {@code ROLE} for how long no replica has acknowledged its writes. Replicas
+ * acknowledge once a second. All times are those of questions that were answered, so a pause of this process counts for
+ * nothing. Pure.
  *
  * @param acknowledged the highest offset that a replica has acknowledged; -1: the primary has no replica
  * @param waitingSince since when writes have waited without any acknowledgement; empty: none waits
@@ -24,8 +25,8 @@ record ReplicaAcks(
 
     // The primary is asked every 200 ms, so the fifth answer after an acknowledgement normally shows the next one.
     private static final Duration DUE = Duration.ofMillis(900);
-    // These come 25 ms apart only once the Sentinels have been asked too: a busy machine that asks late also decides
-    // late.
+    // Five answers must show the acknowledgement overdue. They come 25 ms apart only once the Sentinels have been asked
+    // too, so a busy machine that asks late also decides late.
     private static final int ENOUGH = 5;
 
     ReplicaAcks after(RedisRole.Offsets offsets, Instant at) {
@@ -44,7 +45,7 @@ record ReplicaAcks(
                 at);
     }
 
-    /** Whether an acknowledgement has been overdue for at least so long. */
+    /** Returns true if the replicas' acknowledgement has been overdue for at least the given time. */
     boolean overdueFor(Duration time) {
         return overdueAnswers >= ENOUGH
                 && overdueSince

@@ -13,16 +13,16 @@ import org.bolabaden.outrider.redis.Reply;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.sentinel.MasterView.Flag;
 
-/** Reads what sentinels and Redis servers answer. Pure. What is not of the known form is nothing. */
+/** Parses the answers of Sentinels and Redis servers. An answer of an unknown form gives an empty result. Pure. */
 final class ReplyParser {
-    // More than any fleet has; what a rogue sentinel invents beyond is not kept.
+    // Bounds the Sentinels that a faulty or hostile Sentinel can invent; no fleet has this many.
     private static final int MOST_SENTINELS = 64;
     private static final int REPLICA_WORDS = 4;
     private static final Pattern OFFSET = Pattern.compile("[0-9]{1,18}");
 
     private ReplyParser() {}
 
-    /** A flat list of names and values as a map; what stands alone at its end is left out. */
+    /** Turns a flat list of names and values into a map. A last name without a value is dropped. */
     static Map<String, String> pairs(List<String> words) {
         Map<String, String> pairs = new HashMap<>();
         for (int i = 0; i + 1 < words.size(); i += 2) {
@@ -32,11 +32,11 @@ final class ReplyParser {
     }
 
     /**
-     * {@code SENTINEL MASTER}.
+     * Parses the answer to {@code SENTINEL MASTER}.
      *
-     * @param address the answer to {@code SENTINEL GET-MASTER-ADDR-BY-NAME}: from the promotion to its own
-     *     {@code +switch-master}, about a second, the sentinel that leads a failover names the old address at the new epoch
-     *     here, and the new address there
+     * @param address the answer to {@code SENTINEL GET-MASTER-ADDR-BY-NAME}. For about a second, from the promotion to
+     *     its {@code +switch-master}, the leader of a failover gives the new address only there, while {@code SENTINEL
+     *     MASTER} has the old address with the new epoch.
      */
     static Optional<MasterView> master(Map<String, String> fields, List<String> address) {
         boolean leads = fields.getOrDefault("flags", "").contains("failover_in_progress");
@@ -61,7 +61,10 @@ final class ReplyParser {
         return flags;
     }
 
-    /** {@code SENTINEL SENTINELS}: whom it knows beside itself. One that it has not met yet has no id, and is left out. */
+    /**
+     * Parses the answer to {@code SENTINEL SENTINELS}, which lists the other Sentinels. One that the answering Sentinel
+     * has not met yet has no id, and is left out.
+     */
     static Map<SentinelId, Endpoint> others(List<Map<String, String>> sentinels) {
         Map<SentinelId, Endpoint> others = new HashMap<>();
         for (Map<String, String> fields : sentinels) {
@@ -77,7 +80,9 @@ final class ReplyParser {
         return SentinelEvents.endpoint(fields.getOrDefault("ip", ""), fields.getOrDefault("port", ""));
     }
 
-    /** {@code ROLE}: {@code master, …} or {@code slave, host, port, state, …}. Empty: it is neither. */
+    /**
+     * Parses the answer to {@code ROLE}: {@code master, …} or {@code slave, host, port, state, …}; else returns empty.
+     */
     static Optional<RedisRole> role(List<String> words) {
         if (words.isEmpty()) {
             return Optional.empty();
@@ -94,7 +99,10 @@ final class ReplyParser {
         };
     }
 
-    /** The whole answer to {@code ROLE}. A primary's has its offset, and host, port and offset of each replica. */
+    /**
+     * Parses the answer to {@code ROLE} with its offsets. A primary lists its own offset, and the host, port and offset
+     * of each replica.
+     */
     static Optional<RedisRole> role(Reply answer) {
         Optional<RedisRole> role = role(answer.words());
         OptionalLong written = offset(answer.words());
@@ -113,7 +121,7 @@ final class ReplyParser {
         return Optional.of(new RedisRole.Master(Optional.of(new RedisRole.Offsets(written.getAsLong(), acknowledged))));
     }
 
-    /** {@code ROLE}: how far a primary has written, or a replica has followed. Empty: a replica that is not connected. */
+    /** Returns the replication offset in an answer to {@code ROLE}; empty for a replica that is not connected. */
     static OptionalLong offset(List<String> words) {
         return role(words)
                 .filter(role -> !(role instanceof RedisRole.Replica replica) || replica.linked())
@@ -123,7 +131,7 @@ final class ReplyParser {
                 .orElse(OptionalLong.empty());
     }
 
-    /** {@code INFO sentinel}: whether it is in TILT. Empty: it does not say. */
+    /** Returns whether {@code INFO sentinel} reports TILT mode; empty if it does not say. */
     static Optional<Boolean> tilt(String info) {
         return info.lines()
                 .filter(line -> line.startsWith("sentinel_tilt:"))
@@ -131,7 +139,7 @@ final class ReplyParser {
                 .findFirst();
     }
 
-    /** {@code CONFIG GET min-replicas-*}. Empty: it does not say. */
+    /** Parses the answer to {@code CONFIG GET min-replicas-*}; empty if a setting is missing. */
     static Optional<MinReplicas> minReplicas(List<String> words) {
         Map<String, String> fields = pairs(words);
         List<Integer> numbers = new ArrayList<>();

@@ -9,18 +9,18 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * Finds the primary by asking every backend for its ROLE, where there are no sentinels. That proves less than a majority
- * does, so it changes less: the present primary stays while it says master, and while it is silent for a moment. Another one
- * follows only when it alone says master, and the present one says that it is a replica, or has been silent for 3 s. While
- * two say master, nothing changes. Pure.
+ * Finds the primary of a service without Sentinels by asking every backend for its ROLE. That proves less than a
+ * majority does, so this detector is more cautious. The present primary stays while it says master, and while it is
+ * silent for a moment. Another backend takes over only if it alone says master, and the present primary says that it is
+ * a replica or has been silent for 3 s. While two backends say master, nothing changes. Pure.
  *
- * @param roles what each said last
- * @param serving what HAProxy had ready when we first met it
+ * @param roles each backend's last answer
+ * @param serving the backends that HAProxy had ready when it first answered
  */
 record RolePrimaryDetector(
         TrackedMaster followed, CurrentPrimary standing, Roles roles, Set<BackendId> serving, FailoverHistory timeline)
         implements PrimaryDetector {
-    // Three questions at the slow pace: a restart of Redis that loads nothing takes less.
+    // A primary may be silent for three questions at the slow pace; a restart of Redis that loads no data is shorter.
     static final Duration SILENT = Duration.ofSeconds(3);
 
     RolePrimaryDetector {
@@ -69,7 +69,7 @@ record RolePrimaryDetector(
                 .toList();
     }
 
-    /** Whether there is no present one, or it has given way. */
+    /** Returns true if there is no primary, or it has become a replica or fallen silent. */
     private boolean vacant() {
         Optional<Endpoint> present =
                 standing.primary().filter(address -> followed.listed().containsKey(address));
@@ -88,13 +88,13 @@ record RolePrimaryDetector(
                         .map(before ->
                                 before + (role(before) instanceof RedisRole.Replica ? " says replica" : " is silent"))
                         .orElse("nobody was offered before");
-        FailoverDecision ruling = new FailoverDecision.Offer(next, Epoch.ZERO, false, proof);
+        FailoverDecision decision = new FailoverDecision.Offer(next, Epoch.ZERO, false, proof);
         return new RolePrimaryDetector(
                 followed,
                 CurrentPrimary.offering(next, Epoch.ZERO, roles.at(), false, proof),
                 roles,
                 serving,
-                timeline.ruled(ruling, standing, followed, roles.at()));
+                timeline.ruled(decision, standing, followed, roles.at()));
     }
 
     @Override

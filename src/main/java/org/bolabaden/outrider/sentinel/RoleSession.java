@@ -15,20 +15,20 @@ import org.bolabaden.outrider.redis.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks one Redis for its ROLE: every second, the offered primary every 200 ms, and every 25 ms when a change is near. One
- * question at a time; one that is not answered in half a second ends the connection, for a stopped process keeps it open.
- * To be used on its event loop alone.
+ * Asks one Redis server for its ROLE: every second, every 200 ms if it is the offered primary, and every 25 ms when the
+ * primary may change soon. It asks one question at a time. A question without an answer in half a second ends the
+ * connection, because a stopped process keeps its connections open. Confined to its event loop.
  */
 final class RoleSession {
     private static final Duration CALM = Duration.ofSeconds(1);
-    // A primary that is cut off takes writes for up to this much longer: see CutOffWatch.
+    // The offered primary is asked this often; once cut off, it takes writes for up to this much longer (CutOffWatch).
     private static final Duration OFFERED = Duration.ofMillis(200);
     private static final Duration URGENT = Duration.ofMillis(25);
     private static final Duration ANSWER = Duration.ofMillis(500);
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
     private static final Duration LONGEST_URGENT_WAIT = Duration.ofMillis(50);
-    // Who talks nonsense is no Redis, and seldom becomes one.
-    private static final Duration LONGEST_WAIT_FOR_SENSE = Duration.ofSeconds(30);
+    // A server that breaks the protocol is not Redis and will hardly become one, so it is retried rarely.
+    private static final Duration LONGEST_WAIT_AFTER_PROTOCOL_ERROR = Duration.ofSeconds(30);
 
     private final ConnectionTarget place;
     private final RedisConnector dialer;
@@ -57,10 +57,10 @@ final class RoleSession {
     }
 
     /**
-     * How it is asked from now on.
+     * Sets how often the server is asked from now on.
      *
-     * @param soon whether a change is near
-     * @param primary whether it is the one that is offered
+     * @param soon whether the primary may change soon
+     * @param primary whether this server is the offered primary
      */
     void setPace(boolean soon, boolean primary) {
         boolean sooner = soon && !urgent;
@@ -69,7 +69,7 @@ final class RoleSession {
             questions = null;
         }
         offered = primary;
-        // A timer that runs is a question, or an attempt, that was to come later.
+        // A running timer stands for a later question or connection attempt, which is brought forward.
         if (sooner && timer >= 0) {
             wake(Duration.ZERO);
         }
@@ -79,19 +79,19 @@ final class RoleSession {
         if (closed) {
             return;
         }
-        int own = ++generation;
-        dialer.dial(place, own, ANSWER).onComplete(done -> {
-            if (closed || own != generation) {
+        int attempt = ++generation;
+        dialer.dial(place, attempt, ANSWER).onComplete(done -> {
+            if (closed || attempt != generation) {
                 if (done.succeeded()) {
                     done.result().close();
                 }
             } else if (done.succeeded()) {
                 link = done.result();
                 connectedAt = System.nanoTime();
-                done.result().listen(message -> {}, why -> lost(own, why));
+                done.result().listen(message -> {}, why -> lost(attempt, why));
                 ask();
             } else {
-                lost(own, done.cause());
+                lost(attempt, done.cause());
             }
         });
     }
@@ -101,29 +101,30 @@ final class RoleSession {
         if (open == null) {
             return;
         }
-        int own = generation;
+        int attempt = generation;
         Instant asked = clock.instant();
         open.ask(ANSWER, "ROLE").onComplete(done -> {
-            if (own != generation) {
+            if (attempt != generation) {
                 return;
             }
             if (done.succeeded()) {
-                answered(own, done.result(), asked);
+                answered(attempt, done.result(), asked);
             } else {
-                lost(own, done.cause());
+                lost(attempt, done.cause());
             }
         });
     }
 
-    private void answered(int own, Reply answer, Instant asked) {
+    private void answered(int attempt, Reply answer, Instant asked) {
         List<String> words = answer.words();
         Optional<RedisRole> role = ReplyParser.role(answer);
-        // A replica whose primary has no address is one all the same.
+        // A replica whose primary has no address still counts as a valid answer.
         if (role.isEmpty() && (words.isEmpty() || !words.getFirst().equals("slave"))) {
-            lost(own, new RedisProtocolException("its answer to ROLE is not understood"));
+            lost(attempt, new RedisProtocolException("its answer to ROLE is not understood"));
             return;
         }
-        // One that answers and hangs up at once would else be connected to without a pause.
+        // Only a connection that lasted resets the backoff; else a server that answers and hangs up is redialled
+        // without a pause.
         if (System.nanoTime() - connectedAt >= CALM.toNanos()) {
             backoff = Backoff.NONE;
         }
@@ -147,20 +148,20 @@ final class RoleSession {
         questions.ask();
     }
 
-    private void lost(int own, Throwable why) {
-        if (own != generation || closed) {
+    private void lost(int attempt, Throwable why) {
+        if (attempt != generation || closed) {
             return;
         }
         hangUp();
         listener.down(this, ConnectionError.why(why));
         Duration longest = why instanceof RedisProtocolException
-                ? LONGEST_WAIT_FOR_SENSE
+                ? LONGEST_WAIT_AFTER_PROTOCOL_ERROR
                 : urgent ? LONGEST_URGENT_WAIT : LONGEST_WAIT;
         wake(backoff.wait(longest, ThreadLocalRandom.current().nextDouble()));
         backoff = backoff.failed();
     }
 
-    /** Goes on after that time: asks where it is connected, connects where it is not. */
+    /** Schedules the next question, or the next connection attempt if the server is not connected. */
     private void wake(Duration in) {
         if (timer >= 0) {
             dialer.vertx().cancelTimer(timer);

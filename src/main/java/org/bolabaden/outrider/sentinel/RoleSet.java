@@ -21,8 +21,8 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions to all Redis servers that the registry lists under a service with a primary; to nobody else. To be used on
- * its event loop alone; the snapshots are for any thread.
+ * Holds the sessions to all Redis servers that the registry lists under a service with a primary, and connects to no
+ * other server. Confined to its event loop; any thread may read the snapshots.
  */
 final class RoleSet {
     private final RedisConnector dialer;
@@ -33,7 +33,7 @@ final class RoleSet {
     private volatile List<ConnectionStatus> reached = List.of();
     private volatile Map<Endpoint, PrimaryFacts> facts = Map.of();
 
-    /** One server, as it is reached in one way. */
+    /** One Redis server, reached with one login and TLS setting. */
     private static final class Member {
         private final RoleSession session;
         private final Map<ServiceName, WatchedService> watches = new HashMap<>();
@@ -57,8 +57,8 @@ final class RoleSet {
     /**
      * Asks the backends of these services from now on.
      *
-     * @param urgent those whose backends are asked often
-     * @param offered the addresses of those that are offered
+     * @param urgent the services whose backends are asked often
+     * @param offered the addresses of the offered primaries
      */
     void follow(Collection<WatchedService> watches, Set<ServiceName> urgent, Set<Endpoint> offered) {
         Instant now = clock.instant();
@@ -84,7 +84,7 @@ final class RoleSet {
         Map<Endpoint, PrimaryFacts> kept = new HashMap<>(facts);
         kept.keySet().retainAll(offered);
         facts = Map.copyOf(kept);
-        told();
+        publishStatus();
     }
 
     private static Map<ConnectionTarget, Map<ServiceName, WatchedService>> wanted(Collection<WatchedService> watches) {
@@ -99,7 +99,9 @@ final class RoleSet {
         return wanted;
     }
 
-    /** How that server is reached; empty: it is not asked. */
+    /**
+     * Returns how to connect to a service's Redis server; empty if the registry names the primary, so none is asked.
+     */
     static Optional<ConnectionTarget> place(PrimarySource source, Endpoint address) {
         return switch (source) {
             case PrimarySource.Sentinels sentinels ->
@@ -122,18 +124,18 @@ final class RoleSet {
                         ? new RedisRole.Replica(
                                 names.canonical(replica.of(), watch.listed().keySet()), replica.linked())
                         : role;
-                // One that finds no room is followed by the next in a second at the latest.
+                // An answer that finds the buffer full is dropped; the next one follows within a second.
                 out.offer(new ServiceUpdate(
                         service,
                         new SentinelUpdate.Answered(now, session.place().address(), said, asked)));
             });
             if (!member.up) {
-                become(member, true, null);
+                setStatus(member, true, null);
             }
         });
     }
 
-    /** An offered primary has said more about itself. */
+    /** Records new facts that an offered primary has reported about itself. */
     void learned(RoleSession session, UnaryOperator<PrimaryFacts> change) {
         Endpoint primary = session.place().address();
         Map<Endpoint, PrimaryFacts> next = new HashMap<>(facts);
@@ -141,27 +143,27 @@ final class RoleSet {
         facts = Map.copyOf(next);
     }
 
-    /** It cannot be asked. */
+    /** Records that the Redis server cannot be asked. */
     void down(RoleSession session, String why) {
         of(session)
                 .filter(member -> member.up || !why.equals(member.reason))
-                .ifPresent(member -> become(member, false, why));
+                .ifPresent(member -> setStatus(member, false, why));
     }
 
-    private void become(Member member, boolean up, @Nullable String reason) {
+    private void setStatus(Member member, boolean up, @Nullable String reason) {
         if (member.up != up) {
             member.up = up;
             member.since = clock.instant();
         }
         member.reason = reason;
-        told();
+        publishStatus();
     }
 
     private Optional<Member> of(RoleSession session) {
         return Optional.ofNullable(members.get(session.place())).filter(member -> member.session == session);
     }
 
-    private void told() {
+    private void publishStatus() {
         List<ConnectionStatus> all = new ArrayList<>();
         members.values()
                 .forEach(member -> all.add(new ConnectionStatus(
@@ -174,7 +176,7 @@ final class RoleSet {
         reached = List.copyOf(all);
     }
 
-    /** How each is reached now. Any thread. */
+    /** Returns the state of the connection to each Redis server. Any thread may call it. */
     List<ConnectionStatus> reached() {
         return reached;
     }

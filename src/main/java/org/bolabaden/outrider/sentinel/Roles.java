@@ -8,21 +8,20 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * What each backend said of itself last. Immutable and pure.
+ * Each backend's last answer to {@code ROLE}. Immutable and pure.
  *
- * <p>It knows how long it has listened without a break, so that nobody counts as silent for a time in which nobody was
- * asked. A clock that is set, either way, is such a break, and so is a process that stood still.
+ * <p>The record knows how long it has listened without a break, so that no backend counts as silent for a time in which
+ * it was not asked. A clock that is set forward or back is such a break, and so is a pause of this process.
  *
- * @param answers the last ones
- * @param listening since when there has been no break
+ * @param listening when the last break ended
  * @param at when the last signal arrived
  */
 record Roles(Map<Endpoint, Answer> answers, Instant listening, Instant at) {
-    // Signals whose times were taken by several threads: no step of the clock.
+    // Several threads take the signals' times, so a step back this small does not mean that the clock was set.
     private static final Duration OUT_OF_ORDER = Duration.ofMillis(10);
-    // A signal arrives every second at the least.
+    // A longer gap between signals is a break, since a signal normally arrives at least every second.
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
-    // Each backend is asked once a second at the least.
+    // An answer is fresh for this long, since each backend is asked at least once a second.
     private static final Duration FRESH = Duration.ofMillis(1_500);
 
     Roles {
@@ -41,17 +40,17 @@ record Roles(Map<Endpoint, Answer> answers, Instant listening, Instant at) {
     }
 
     /**
-     * By how much the times of all that is known are to be moved for that signal, so that what was so old a moment ago is
-     * no older now: the clock was set, or time passed in which nothing was heard.
+     * Returns by how much all known times must be shifted for this signal so that their ages stay the same. A shift is
+     * needed when the clock was set, or when no signal arrived for a long time.
      *
-     * @return zero: it is in time
+     * @return zero if the signal's time is plausible
      */
     Duration step(SentinelUpdate signal) {
         Duration since = Duration.between(at, signal.at());
         return since.isNegative() || since.compareTo(LONGEST_PAUSE) > 0 ? since : Duration.ZERO;
     }
 
-    /** After one more signal. */
+    /** Returns the roles after one more signal. */
     Roles after(SentinelUpdate signal) {
         Roles inTime = shifted(step(signal));
         return signal instanceof SentinelUpdate.Answered answered
@@ -59,7 +58,7 @@ record Roles(Map<Endpoint, Answer> answers, Instant listening, Instant at) {
                 : new Roles(inTime.answers, inTime.listening, signal.at());
     }
 
-    /** How long ago an answer was asked for cannot be told any more after a break, so all are asked for again. */
+    /** Shifts the answers' times by a tiny step. After a real break their age is unknown, so they are all dropped. */
     private Roles shifted(Duration step) {
         if (step.isZero()) {
             return this;
@@ -74,8 +73,8 @@ record Roles(Map<Endpoint, Answer> answers, Instant listening, Instant at) {
     }
 
     /**
-     * Connections are made anew: an answer that was long under way must not overtake a later one. One that was asked for
-     * before the clock was set back is of unknown age.
+     * Adds an answer unless it is outdated. After a reconnect, a slow answer must not replace a later one; and an
+     * answer to a question from before the clock was set back has an unknown age.
      */
     private Roles added(SentinelUpdate.Answered news) {
         boolean late = news.asked().isAfter(news.at())
@@ -102,7 +101,7 @@ record Roles(Map<Endpoint, Answer> answers, Instant listening, Instant at) {
                 .map(Answer::role);
     }
 
-    /** Whether the backend has said nothing for so long, while it was asked. */
+    /** Returns true if the backend has been asked for the given time without answering. */
     boolean silent(Endpoint backend, Duration time) {
         Instant last = Optional.ofNullable(answers.get(backend))
                 .map(Answer::asked)

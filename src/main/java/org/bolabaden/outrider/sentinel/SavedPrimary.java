@@ -5,10 +5,11 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * What is on the disk of one service.
+ * The saved decision and failovers of one service.
  *
- * @param source by whose word it was found out, such as {@code sentinel redis-main}; another one's counts for nothing
- * @param failovers the last ones, the newest last
+ * @param source how the primary was found, such as {@code sentinel redis-main}; a decision from another source is
+ *     ignored
+ * @param failovers the recent failovers, the newest last
  */
 record SavedPrimary(ServiceName service, String source, CurrentPrimary standing, List<Failover> failovers) {
     static final String BY_ROLE = "role";
@@ -17,13 +18,12 @@ record SavedPrimary(ServiceName service, String source, CurrentPrimary standing,
         failovers = List.copyOf(failovers);
     }
 
-    /** Of what is followed now. */
-    static SavedPrimary of(PrimaryDetector finder) {
+    static SavedPrimary of(PrimaryDetector detector) {
         return new SavedPrimary(
-                finder.followed().service(),
-                source(finder),
-                finder.standing(),
-                finder.timeline().all());
+                detector.followed().service(),
+                source(detector),
+                detector.standing(),
+                detector.timeline().all());
     }
 
     static String bySentinels(String master) {
@@ -34,9 +34,9 @@ record SavedPrimary(ServiceName service, String source, CurrentPrimary standing,
         return new FailoverHistory(failovers, Optional.empty());
     }
 
-    static String source(PrimaryDetector finder) {
-        return switch (finder) {
-            case MasterTracker follower -> bySentinels(follower.followed().master());
+    static String source(PrimaryDetector detector) {
+        return switch (detector) {
+            case MasterTracker tracker -> bySentinels(tracker.followed().master());
             case RolePrimaryDetector _ -> BY_ROLE;
             case ConfiguredPrimary _ -> "by hand";
         };

@@ -9,17 +9,16 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * What is known of one sentinel that is connected.
+ * The known state of one connected Sentinel.
  *
- * @param address where it is reached
- * @param others whom it knows
- * @param view what it holds of the master
+ * @param others the other Sentinels that it knows
+ * @param view its view of the master
  * @param since since when it has named that address at that epoch
- * @param ahead since when it has named later epochs than the majority; empty: it does not
+ * @param ahead since when it has named later epochs than the majority; empty if it does not
  * @param clock the epoch that it announced last
- * @param votes those of the latest epoch in which it voted: one for each master that fails over
- * @param attempt the failover that it leads, or led last; empty: none was heard
- * @param tilt since when it does not trust itself; empty: it does
+ * @param votes its votes in the latest epoch in which it voted, one for each master that fails over
+ * @param attempt the failover that it leads or led last; empty if none was heard of
+ * @param tilt since when it is in TILT mode; empty if it is not
  */
 record Sentinel(
         Endpoint address,
@@ -31,9 +30,10 @@ record Sentinel(
         Set<Vote> votes,
         Optional<Attempt> attempt,
         Optional<Instant> tilt) {
-    // Sentinel's own is 30 s, from the last +tilt on: an end that was not heard does not silence it for good.
+    // Sentinel's TILT mode ends 30 s after the last +tilt. This limit keeps a missed -tilt from excluding the Sentinel
+    // for good.
     private static final Duration LONGEST_TILT = Duration.ofSeconds(35);
-    // As many masters as may fail over in one epoch; a rogue names no more.
+    // Bounds the votes kept of a faulty Sentinel; this many masters may fail over in one epoch.
     private static final int MOST_VOTES = 64;
 
     Sentinel {
@@ -41,14 +41,14 @@ record Sentinel(
         votes = Set.copyOf(votes);
     }
 
-    /** It stands behind that leader in that epoch; a sentinel votes once an epoch for each master. */
+    /** A Sentinel's vote for a leader. A Sentinel votes once in an epoch for each master. */
     record Vote(SentinelId leader, Epoch epoch) {}
 
     /**
-     * A failover that this sentinel began.
+     * A failover that this Sentinel began.
      *
-     * @param epoch which: no two failovers that one sentinel begins share an epoch
-     * @param replica whom it chose; empty: nobody yet
+     * @param epoch identifies the failover: no two failovers that one Sentinel begins share an epoch
+     * @param replica the replica that it chose; empty if it has not chosen yet
      * @param given whether it gave up
      */
     record Attempt(Epoch epoch, Optional<Endpoint> replica, boolean given) {
@@ -60,7 +60,7 @@ record Sentinel(
             return new Attempt(epoch, replica, true);
         }
 
-        /** Whoever takes over another configuration drops its own failover without a word. */
+        /** A Sentinel that switches to another server than its chosen replica has silently dropped its own failover. */
         private Attempt switching(Endpoint to) {
             return replica.filter(to::equals).isPresent() ? this : over();
         }
@@ -97,12 +97,12 @@ record Sentinel(
                 tilt);
     }
 
-    /** Whether it does not trust itself. */
+    /** Returns true if the Sentinel is in TILT mode, in which it distrusts its own clock. */
     boolean tilted(Instant now) {
         return tilt.filter(begun -> begun.plus(LONGEST_TILT).isAfter(now)).isPresent();
     }
 
-    /** The same, with all times moved by so much. */
+    /** Returns a copy with all times shifted by the step. */
     Sentinel shifted(Duration step) {
         return new Sentinel(
                 address,
@@ -116,7 +116,7 @@ record Sentinel(
                 tilt.map(begun -> begun.plus(step)));
     }
 
-    /** The same, knowing since when it is ahead of the majority. */
+    /** Returns a copy that records since when this Sentinel's epoch has been ahead of the majority's. */
     Sentinel compared(Epoch agreed, Instant now) {
         Optional<Instant> begun =
                 view.epoch().after(agreed) ? ahead.or(() -> Optional.of(now)) : Optional.<Instant>empty();
@@ -124,9 +124,9 @@ record Sentinel(
     }
 
     /**
-     * After an event that it published.
+     * Returns the Sentinel's state after an event that it published.
      *
-     * @param master the one that is followed
+     * @param master the name of the tracked master; events about other masters are ignored
      */
     Sentinel heard(SentinelEvent event, String master, Instant at) {
         return switch (event) {

@@ -35,19 +35,19 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The incoming connector {@code redis-sentinel}: puts a {@link ServiceUpdate} on its channel for everything that a sentinel
- * or a listed Redis says. It has one channel; whom it listens to is told by {@link #follow}, for the registry changes while
- * it runs.
+ * The incoming connector {@code redis-sentinel}. It puts a {@link ServiceUpdate} on its one channel for everything that
+ * a Sentinel or a listed Redis server says. {@link #follow} tells it which servers to listen to, because the registry
+ * changes at run time.
  *
- * <p>All its work is on one event loop. The channel's buffer has a bound: a signal that does not fit is dropped, and its
- * sentinel asked again, so that a stage that is slow gets the present state late and never a long past.
+ * <p>All its work runs on one event loop. The channel's buffer is bounded: a signal that does not fit is dropped and
+ * its Sentinel is asked again, so a slow stage gets the present state late instead of a long backlog.
  */
 @ApplicationScoped
 @Connector("redis-sentinel")
 public class SentinelConnector implements InboundConnector {
-    // A failover of twenty masters at three sentinels at once, twice over.
+    // The buffer holds twice the signals of twenty masters that fail over at once at three Sentinels.
     private static final int CAPACITY = 4_096;
-    // SENTINEL SENTINELS has some 600 bytes for each.
+    // The largest answer is that to SENTINEL SENTINELS, with some 600 bytes for each Sentinel.
     private static final int LARGEST_ANSWER = 1024 * 1024;
     private static final Duration CONNECTING = Duration.ofSeconds(1);
 
@@ -59,9 +59,9 @@ public class SentinelConnector implements InboundConnector {
 
     private record Sessions(RedisConnector dialer, SentinelSet sentinels, RoleSet roles) {}
 
-    /** On the event loop of the stages. */
+    /** Creates the connector on the stages' event loop. */
     public SentinelConnector(@Identifier("stages") Vertx vertx) {
-        // Apart from the workers of the other stages: a name server that is away must hold up nobody but who asks it.
+        // Name lookups get their own workers, so that an unreachable name server holds up no other stage.
         nameWorkers = vertx.createSharedWorkerExecutor("sentinel-resolver", 2);
         fileWorkers = vertx.createSharedWorkerExecutor("sentinel-files", 1);
         loop = ((VertxInternal) vertx).createEventLoopContext();
@@ -73,10 +73,10 @@ public class SentinelConnector implements InboundConnector {
     }
 
     /**
-     * Begins; nobody is connected to before {@link #follow}.
+     * Starts the connector; it connects to no server before {@link #follow} is called.
      *
-     * @param addresses which ones of a name may be connected to
-     * @param events is told of sentinels that are lost and found
+     * @param addresses which addresses of a host name may be connected to
+     * @param events is told of Sentinels that are lost and found
      */
     public void start(AddressRule addresses, EventSink events) {
         InstantSource clock = InstantSource.system();
@@ -91,10 +91,11 @@ public class SentinelConnector implements InboundConnector {
     }
 
     /**
-     * Listens to the sentinels of these services, and asks their backends, from now on. Returns at once; any thread.
+     * Listens to the Sentinels of these services, and asks their backends, from now on. Returns at once; any thread may
+     * call it.
      *
-     * @param urgent the services of which a change is near
-     * @param offered the addresses of the backends that are offered
+     * @param urgent the services whose primary may change soon
+     * @param offered the addresses of the offered primaries
      */
     public void follow(Collection<WatchedService> watches, Set<ServiceName> urgent, Set<Endpoint> offered) {
         Sessions all = sessions;
@@ -108,16 +109,17 @@ public class SentinelConnector implements InboundConnector {
     }
 
     /**
-     * Has the sentinels of that service begin a failover though nobody sees the primary down. Whom they promote is proven
-     * as ever.
+     * Makes the service's Sentinels begin a failover although the primary is up. The new primary is proven as usual.
      *
-     * @return done when one has begun; fails with what the last one said, such as that no replica is fit
+     * @return completes when a Sentinel has begun; fails with the last refusal, such as that no replica is fit
      */
     CompletionStage<Void> failover(ServiceName service) {
         return onLoop(all -> all.sentinels().failover(service));
     }
 
-    /** Does that on a connection of its own, and hangs up. Of a name with several addresses, two are tried. */
+    /**
+     * Runs the action on a new connection to the server, and closes it. Up to two addresses of a host name are tried.
+     */
     <T> CompletionStage<T> use(ConnectionTarget place, Function<RedisConnection, Future<T>> what) {
         return onLoop(all -> all.dialer()
                 .dial(place, 0, CONNECTING)
@@ -136,19 +138,19 @@ public class SentinelConnector implements InboundConnector {
         return done.future().toCompletionStage();
     }
 
-    /** How each sentinel is reached now. */
+    /** Returns the state of the connection to each Sentinel. */
     public List<ConnectionStatus> sentinels() {
         return Optional.ofNullable(sessions)
                 .map(all -> all.sentinels().reached())
                 .orElse(List.of());
     }
 
-    /** How each Redis is. */
+    /** Returns the state of the connection to each Redis server. */
     public List<ConnectionStatus> servers() {
         return Optional.ofNullable(sessions).map(all -> all.roles().reached()).orElse(List.of());
     }
 
-    /** What the offered primaries want before they take a write, by address; an empty value: they do not say. */
+    /** Returns how many replicas each offered primary needs to take a write; empty for a primary that does not say. */
     public Map<Endpoint, Optional<MinReplicas>> minReplicas() {
         return facts().entrySet().stream()
                 .collect(Collectors.toMap(
@@ -160,12 +162,12 @@ public class SentinelConnector implements InboundConnector {
         return Optional.ofNullable(sessions).map(all -> all.roles().facts()).orElse(Map.of());
     }
 
-    /** How many signals found no room since the start. */
+    /** Returns how many signals were dropped since the start because the buffer was full. */
     public long dropped() {
         return buffer.refused();
     }
 
-    /** Hangs up. */
+    /** Closes all connections to Sentinels and Redis servers. */
     @PreDestroy
     public void stop() {
         Sessions all = sessions;

@@ -3,9 +3,10 @@ package org.bolabaden.outrider.sentinel;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.Endpoint;
 
-/** Reads what a sentinel publishes. What is not understood is nothing: the sentinel is asked again anyway. */
+/** Parses the events that a Sentinel publishes. Unknown events are ignored: the Sentinel is asked again anyway. */
 final class SentinelEvents {
-    // "master mymaster 127.0.0.1 7001 …" and "slave 127.0.0.1:7002 127.0.0.1 7002 @ mymaster 127.0.0.1 7001".
+    // These are positions in payloads such as "master mymaster 127.0.0.1 7001 …" and "slave 127.0.0.1:7002 127.0.0.1
+    // 7002 @ mymaster 127.0.0.1 7001".
     private static final int OWN_NAME = 1;
     private static final int OWN_HOST = 2;
     private static final int OWN_PORT = 3;
@@ -14,7 +15,7 @@ final class SentinelEvents {
 
     private SentinelEvents() {}
 
-    /** The event; empty: it has nothing to do with a master, or is not of the known form. */
+    /** Returns the event, or empty if the message concerns no master or has an unknown form. */
     static Optional<SentinelEvent> parse(String channel, String payload) {
         if (payload.length() > LONGEST) {
             return Optional.empty();

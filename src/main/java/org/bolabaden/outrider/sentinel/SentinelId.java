@@ -1,7 +1,8 @@
 package org.bolabaden.outrider.sentinel;
 
 /**
- * Which sentinel: the run id that it keeps for life ({@code SENTINEL MYID}), so that one reached under two addresses is one.
+ * The id that a Sentinel keeps for life ({@code SENTINEL MYID}), so that a Sentinel reached at two addresses counts
+ * once.
  *
  * @param value 40 hexadecimal digits
  */
@@ -21,7 +22,7 @@ public record SentinelId(String value) implements Comparable<SentinelId> {
         return value.compareTo(other.value);
     }
 
-    /** Its beginning: enough to tell a handful apart in a line for people. */
+    /** Returns the first eight digits of the id, which tell a few Sentinels apart in a log line. */
     @Override
     public String toString() {
         return value.substring(0, 8);

@@ -12,8 +12,8 @@ import org.bolabaden.outrider.observe.SampledMeters;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * The meters of Sentinels and primaries: {@code outrider_sentinel_up}, {@code
- * outrider_sentinel_primary}, one series for each that is offered, and {@code outrider_sentinel_switches_total}.
+ * The meters of Sentinels and primaries: {@code outrider_sentinel_up}, {@code outrider_sentinel_primary}, one series
+ * for each offered primary, and {@code outrider_sentinel_switches_total}.
  */
 public final class SentinelMetrics {
     static final String OFFERED = "offered";
@@ -24,26 +24,25 @@ public final class SentinelMetrics {
     private final Supplier<PrimaryTracker.Snapshot> primaries;
     private final Map<List<String>, LongAdder> switches = new ConcurrentHashMap<>();
 
-    /** Reads the snapshots at each scrape. */
+    /** Creates the meters, which read both suppliers at each scrape. */
     SentinelMetrics(Supplier<List<ConnectionStatus>> sentinels, Supplier<PrimaryTracker.Snapshot> primaries) {
         this.sentinels = sentinels;
         this.primaries = primaries;
     }
 
-    /** A change of a primary ended so: {@link #OFFERED}, {@link #WITHHELD} or {@link #ABANDONED}. Any thread. */
+    /** Counts a change of primary as {@link #OFFERED}, {@link #WITHHELD} or {@link #ABANDONED}. Thread-safe. */
     void count(ServiceName service, String result) {
         switches.computeIfAbsent(List.of(service.value(), result), first -> new LongAdder())
                 .increment();
     }
 
-    /** Shows them. */
     public void register(SampledMeters meters) {
         meters.gauges("outrider.sentinel.up", "1 while the sentinel is subscribed to and answers.", this::reached);
         meters.gauges("outrider.sentinel.primary", "1 for the address that is offered as the primary.", this::offered);
         meters.counters("outrider.sentinel.switches", "Changes of a primary, by how they ended.", this::switched);
     }
 
-    /** A Sentinel that is reached in two ways is up when it is in both. */
+    /** Returns 1 or 0 for each Sentinel. A Sentinel with two sessions is up only if both are. */
     private Map<Tags, Integer> reached() {
         Map<Tags, Integer> up = new HashMap<>();
         sentinels
@@ -57,26 +56,26 @@ public final class SentinelMetrics {
         primaries
                 .get()
                 .finders()
-                .forEach((service, finder) -> finder.offeredAt()
-                        .ifPresent(
-                                address -> offered.put(master(service, finder).and("address", address.toString()), 1)));
+                .forEach((service, detector) -> detector.offeredAt()
+                        .ifPresent(address ->
+                                offered.put(master(service, detector).and("address", address.toString()), 1)));
         return offered;
     }
 
-    /** Two services may follow one master: the first by name counts for both. */
+    /** Counts the switches by master. If two services track one master, the first by name stands for both. */
     private Map<Tags, Long> switched() {
         Map<Tags, Long> counts = new HashMap<>();
-        new TreeMap<>(primaries.get().finders()).forEach((service, finder) -> {
+        new TreeMap<>(primaries.get().finders()).forEach((service, detector) -> {
             for (String result : List.of(OFFERED, WITHHELD, ABANDONED)) {
                 LongAdder count = switches.get(List.of(service.value(), result));
-                counts.putIfAbsent(master(service, finder).and("result", result), count == null ? 0 : count.sum());
+                counts.putIfAbsent(master(service, detector).and("result", result), count == null ? 0 : count.sum());
             }
         });
         return counts;
     }
 
-    private static Tags master(ServiceName service, PrimaryDetector finder) {
-        String master = finder.followed().master();
+    private static Tags master(ServiceName service, PrimaryDetector detector) {
+        String master = detector.followed().master();
         return Tags.of("master", master.isEmpty() ? service.value() : master);
     }
 }

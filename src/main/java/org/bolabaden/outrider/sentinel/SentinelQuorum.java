@@ -10,25 +10,26 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * Whose word counts, and how many make a majority. The configured sentinels count whether they are heard or not. One that
- * others named counts when more than half of the configured ones know it, and is heard only where they know it to be: a
- * single rogue cannot invent allies, and cannot speak for others from places of its own.
+ * Says which Sentinels count, and how many of them make a majority. The configured Sentinels count whether they are
+ * connected or not. A discovered Sentinel counts when more than half of the configured ones know it, and only at the
+ * address that they report. So a single rogue Sentinel can neither invent allies nor speak for others from its own
+ * addresses.
  *
- * <p>What more than half of the configured ones knew stays known until more than half of them do not know it: that few of
- * them are heard makes nobody's majority smaller.
+ * <p>A discovered Sentinel stays known until more than half of the configured ones no longer know it. Losing
+ * connections therefore never makes the majority smaller.
  *
- * @param members the ids of those that are heard and whose word counts
- * @param size how many count, those included that nobody has heard yet
- * @param named those that more than half of the configured ones know
- * @param reported where more than half of the configured ones know another to be
- * @param places where the registry says that sentinels listen
+ * @param members the ids of the Sentinels that are connected and count
+ * @param size how many Sentinels count, including those that were never heard
+ * @param named the Sentinels that more than half of the configured ones know
+ * @param reported the addresses that more than half of the configured Sentinels report for others
+ * @param places the Sentinels' addresses in the registry
  */
 record SentinelQuorum(
         Set<SentinelId> members, int size, Set<SentinelId> named, Set<Report> reported, Set<Endpoint> places) {
-    /** That one is known to be there. */
+    /** The address that is reported for a Sentinel. */
     record Report(SentinelId sentinel, Endpoint address) {}
 
-    /** Before anybody is heard. */
+    /** The quorum before any Sentinel is heard. */
     static final SentinelQuorum NONE = new SentinelQuorum(Set.of(), 0, Set.of(), Set.of(), Set.of());
 
     SentinelQuorum {
@@ -39,12 +40,12 @@ record SentinelQuorum(
     }
 
     /**
-     * Who counts now.
+     * Works out which Sentinels count now.
      *
-     * @param configured where the registry says that sentinels listen
-     * @param heard those that are connected now
-     * @param met which sentinel was met last at which of the configured places
-     * @param before who counted until now
+     * @param configured the Sentinels' addresses in the registry
+     * @param heard the Sentinels that are connected now
+     * @param met the Sentinel that was last seen at each configured address
+     * @param before the previous quorum
      */
     static SentinelQuorum of(
             List<Endpoint> configured,
@@ -58,7 +59,7 @@ record SentinelQuorum(
                 .filter(entry -> places.contains(entry.getValue().address()))
                 .toList();
         witnesses.forEach(entry -> known.put(entry.getValue().address(), entry.getKey()));
-        // Two names of one sentinel are one: more than half of the names might never know anybody.
+        // Two names of one Sentinel count once; otherwise more than half of the names might never be reached.
         int half = (Set.copyOf(known.values()).size() + places.size() - known.size()) / 2;
         Set<SentinelId> named = moreThan(half, witnesses, SentinelQuorum::knownTo, before.named());
         Set<Report> reported = moreThan(half, witnesses, SentinelQuorum::reports, before.reported());
@@ -72,8 +73,8 @@ record SentinelQuorum(
     }
 
     /**
-     * Sentinels are configured by name and know each other by address: one that was never heard may be both at a place where
-     * nobody was met and among those that the others know. It counts once.
+     * Counts the Sentinels. They are configured by name but know each other by address, so a Sentinel that was never
+     * heard may be both a silent configured address and one that the others report. It counts once.
      */
     private static int size(Set<Endpoint> places, Map<Endpoint, SentinelId> known, Set<SentinelId> named) {
         Set<SentinelId> met = Set.copyOf(known.values());
@@ -107,12 +108,14 @@ record SentinelQuorum(
         return all;
     }
 
-    /** Whether that one may be heard there: at a configured place, or where more than half of the configured ones know it. */
+    /**
+     * Returns true if the address is configured, or more than half of the configured Sentinels report this one there.
+     */
     boolean places(SentinelId id, Endpoint address) {
         return places.contains(address) || reported.contains(new Report(id, address));
     }
 
-    /** How many make a majority of those that count. */
+    /** Returns how many of the counted Sentinels make a majority. */
     int majority() {
         return size / 2 + 1;
     }

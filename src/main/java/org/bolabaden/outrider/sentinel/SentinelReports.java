@@ -8,12 +8,12 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * All that was heard: of the sentinels, and of the backends themselves. Immutable and pure; decides nothing.
+ * Everything that the Sentinels and the backends of one service have reported. Immutable and pure; it decides nothing.
  *
- * @param sentinels those that are connected
- * @param places which sentinel was met last at which configured place; it is still that one when it is not heard
- * @param roles what each backend said of itself last
- * @param roster whose word counts
+ * @param sentinels the Sentinels that are connected
+ * @param places the Sentinel that was last seen at each configured address, even if it is silent now
+ * @param roles each backend's last answer to ROLE
+ * @param roster the Sentinels that count towards the majority
  */
 record SentinelReports(
         Map<SentinelId, Sentinel> sentinels, Map<Endpoint, SentinelId> places, Roles roles, SentinelQuorum roster) {
@@ -30,7 +30,7 @@ record SentinelReports(
                 SentinelQuorum.of(followed.sentinels(), Map.of(), Map.of(), SentinelQuorum.NONE));
     }
 
-    /** The same, counted anew. */
+    /** Returns a copy with the quorum recomputed. */
     SentinelReports counted(TrackedMaster followed) {
         return new SentinelReports(
                 sentinels, places, roles, SentinelQuorum.of(followed.sentinels(), sentinels, places, roster));
@@ -41,25 +41,25 @@ record SentinelReports(
         return roles.at();
     }
 
-    /** After one more signal. */
+    /** Returns the reports after one more signal. */
     SentinelReports after(SentinelUpdate signal, TrackedMaster followed) {
         SentinelReports inTime = shifted(roles.step(signal), roles.after(signal));
         return switch (signal) {
             case SentinelUpdate.Viewed seen -> inTime.viewed(seen, followed);
-            case SentinelUpdate.Heard told -> inTime.heard(told, followed.master());
+            case SentinelUpdate.Heard published -> inTime.heard(published, followed.master());
             case SentinelUpdate.Lost lost -> inTime.lost(lost, followed);
             case SentinelUpdate.Answered _, SentinelUpdate.Noted _, SentinelUpdate.Ticked _ -> inTime;
         };
     }
 
-    /** What is as old as it was stays as old as it was when the clock is set, and nothing is of the future. */
+    /** Shifts all times when the clock was set, so that each report keeps its age and none lies in the future. */
     private SentinelReports shifted(Duration step, Roles news) {
         if (step.isZero()) {
             return new SentinelReports(sentinels, places, news, roster);
         }
-        Map<SentinelId, Sentinel> voices = new HashMap<>(sentinels);
-        voices.replaceAll((id, sentinel) -> sentinel.shifted(step));
-        return new SentinelReports(voices, places, news, roster);
+        Map<SentinelId, Sentinel> shifted = new HashMap<>(sentinels);
+        shifted.replaceAll((id, sentinel) -> sentinel.shifted(step));
+        return new SentinelReports(shifted, places, news, roster);
     }
 
     private SentinelReports with(SentinelId id, Optional<Sentinel> news) {
@@ -79,8 +79,8 @@ record SentinelReports(
                     met.with(seen.sentinel(), Optional.of(known.get().viewed(seen)));
             return known.get().others().equals(seen.others()) ? next : next.counted(followed);
         }
-        // Reached under two names, or somebody says that it is this one: it goes on where it was heard first, unless
-        // that is a place where it is not known to be.
+        // Two addresses claim this id: one Sentinel has two names, or another server poses as it. The first address
+        // stays, unless only the new one is configured or reported for that Sentinel.
         boolean better = met.roster().places(seen.sentinel(), seen.address())
                 && !met.roster().places(seen.sentinel(), known.get().address());
         return better ? met.first(seen, followed) : met;
@@ -107,9 +107,10 @@ record SentinelReports(
         return known(id).filter(sentinel -> sentinel.address().equals(address));
     }
 
-    private SentinelReports heard(SentinelUpdate.Heard told, String master) {
-        return known(told.sentinel(), told.address())
-                .map(known -> with(told.sentinel(), Optional.of(known.heard(told.event(), master, told.at()))))
+    private SentinelReports heard(SentinelUpdate.Heard published, String master) {
+        return known(published.sentinel(), published.address())
+                .map(known ->
+                        with(published.sentinel(), Optional.of(known.heard(published.event(), master, published.at()))))
                 .orElse(this);
     }
 
@@ -119,7 +120,7 @@ record SentinelReports(
                 : this;
     }
 
-    /** The same, knowing since when each sentinel has been ahead of what the majority names. */
+    /** Returns a copy that records since when each Sentinel's epoch has been ahead of the majority's. */
     SentinelReports compared(Epoch agreed) {
         if (sentinels.values().stream()
                 .allMatch(one -> one.view().epoch().after(agreed) == one.ahead().isPresent())) {

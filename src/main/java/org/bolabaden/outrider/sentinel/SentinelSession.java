@@ -21,15 +21,17 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Listens to one sentinel, and asks it what it holds of each master: after it has subscribed, after each event, every second,
- * and more often when a change is near. Subscribing comes first, so that nothing falls in between.
+ * Listens to one Sentinel and asks for its view of each master: after subscribing, after each event, every second, and
+ * more often when a primary may change soon. Subscribing comes first, so that no event is missed.
  *
- * <p>Two connections: one that is subscribed, and one that asks. A sentinel that was stopped keeps both open and says
- * nothing, so no answer within a second is the end of both. The subscribed one is asked PING every five seconds.
+ * <p>The session has two connections: one is subscribed, the other asks. A stopped Sentinel keeps both open and says
+ * nothing, so a question without an answer in a second closes both. The subscribed connection gets a PING every five
+ * seconds.
  *
- * <p>While nothing happens, four of five rounds ask {@code SENTINEL MASTER} alone. All that the other questions tell is published too.
+ * <p>While nothing happens, four of five rounds ask only {@code SENTINEL MASTER}, because the Sentinel also publishes
+ * everything that the other questions tell.
  *
- * <p>To be used on its event loop alone.
+ * <p>Confined to its event loop.
  */
 final class SentinelSession {
     static final Duration CALM = Duration.ofSeconds(1);
@@ -38,9 +40,10 @@ final class SentinelSession {
     private static final Duration CONNECT = Duration.ofSeconds(1);
     private static final Duration ANSWER = Duration.ofSeconds(1);
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
-    // Who talks nonsense is no sentinel, and seldom becomes one.
-    private static final Duration LONGEST_WAIT_FOR_SENSE = Duration.ofSeconds(30);
-    // One that answers and hangs up at once would else be connected to without a pause.
+    // A server that breaks the protocol is not a Sentinel and will hardly become one, so it is retried rarely.
+    private static final Duration LONGEST_WAIT_AFTER_PROTOCOL_ERROR = Duration.ofSeconds(30);
+    // Only a connection that lasts this long resets the backoff; else a Sentinel that answers and hangs up is redialled
+    // without a pause.
     private static final Duration STEADY = Duration.ofSeconds(5);
 
     private final ConnectionTarget place;
@@ -54,14 +57,14 @@ final class SentinelSession {
     private @Nullable RedisConnection events;
     private @Nullable RedisConnection questions;
     private @Nullable SentinelId id;
-    // Of the present connections: what belongs to earlier ones is dropped when it comes.
+    // Numbers the present connections, so that late results of earlier connections are dropped.
     private int generation;
     private boolean useful;
     private long connectedAt;
     private boolean asking;
     private boolean askAgain;
     private boolean tilt;
-    private boolean deaf;
+    private boolean subscriptionRefused;
     private long ticker;
     private long askedAt;
     private long pingedAt;
@@ -78,12 +81,12 @@ final class SentinelSession {
         return place;
     }
 
-    /** Who it is, as far as it is heard now. */
+    /** Returns the Sentinel's id, or empty while it is not connected. */
     Optional<SentinelId> id() {
         return Optional.ofNullable(id);
     }
 
-    /** Asks about these from now on. */
+    /** Sets the masters that the Sentinel is asked about, and whether it is asked more often. */
     void about(Set<String> wanted, boolean soon) {
         boolean more = !masters.containsAll(wanted);
         boolean sooner = soon && !urgent;
@@ -149,17 +152,17 @@ final class SentinelSession {
     private void subscribed(int own) {
         if (own == generation) {
             tilt = false;
-            deaf = false;
+            subscriptionRefused = false;
             ask();
         }
     }
 
-    /** One whose login may not subscribe is asked every second all the same. */
+    /** Handles a failed subscription. If the login lacks the permission, the Sentinel is still asked every second. */
     private void notSubscribed(int own, Throwable fault) {
         if (!(fault instanceof RedisRefusedException refused) || !refused.code().equals("NOPERM")) {
             lost(own, fault);
         } else if (own == generation) {
-            deaf = true;
+            subscriptionRefused = true;
             listener.deaf(this, String.valueOf(refused.getMessage()));
             ask();
         }
@@ -181,7 +184,7 @@ final class SentinelSession {
         ask();
     }
 
-    /** All sessions tick at the same instant: to wake up for a question costs more than the question. */
+    /** Schedules the next tick. All sessions tick at the same instant, because waking up costs more than asking. */
     private void awaitTick() {
         long pace = (urgent ? URGENT : CALM).toMillis();
         long now = Math.floorDiv(System.nanoTime(), 1_000_000);
@@ -203,11 +206,15 @@ final class SentinelSession {
             ping(generation, subscribed);
         }
         if (now - askedAt >= URGENT.toNanos()) {
-            ask(thorough || urgent || tilt || deaf || !othersByMaster.keySet().containsAll(masters));
+            ask(thorough
+                    || urgent
+                    || tilt
+                    || subscriptionRefused
+                    || !othersByMaster.keySet().containsAll(masters));
         }
     }
 
-    /** A refusal is a sign of life too. */
+    /** Pings the subscribed connection. A refusal also counts as a sign of life. */
     private void ping(int own, RedisConnection subscribed) {
         subscribed.ask(ANSWER, "PING").onFailure(fault -> {
             if (!(fault instanceof RedisRefusedException)) {
@@ -217,9 +224,9 @@ final class SentinelSession {
     }
 
     /**
-     * Has it begin a failover of that master though nobody sees it down ({@code SENTINEL FAILOVER}).
+     * Makes the Sentinel begin a failover although the primary is up ({@code SENTINEL FAILOVER}).
      *
-     * @return done when it has begun; fails when it is not connected or refuses
+     * @return completes when the failover has begun; fails if the Sentinel is not connected or refuses
      */
     Future<Void> failover(String master) {
         RedisConnection link = questions;
@@ -261,7 +268,10 @@ final class SentinelSession {
         });
     }
 
-    /** TILT has begun, or ended, before we listened; while it lasts it is told again, for it counts for a while only. */
+    /**
+     * Reports a start or end of TILT mode that no event announced. A lasting TILT is reported again, because each
+     * report expires.
+     */
     private void informed(int own, String info) {
         ReplyParser.tilt(info).filter(on -> own == generation && (on || tilt)).ifPresent(on -> {
             tilt = on;
@@ -289,7 +299,10 @@ final class SentinelSession {
         });
     }
 
-    /** Anything but a calm view is dropped, and all is asked: during a failover the view alone may name the wrong address. */
+    /**
+     * Asks only for the master's view. If the view shows any trouble, it is dropped and all questions are asked,
+     * because during a failover the view alone may name the wrong address.
+     */
     private Future<?> askBriefly(int own, RedisConnection link, String master) {
         return link.ask(ANSWER, "SENTINEL", "MASTER", master).andThen(view -> {
             if (own != generation) {
@@ -312,7 +325,7 @@ final class SentinelSession {
         });
     }
 
-    /** What not every login may ask for. */
+    /** Returns the reply, or null if the question failed, as it does for a login without the permission. */
     private static @Nullable Reply known(AsyncResult<Reply> answer) {
         return answer.succeeded() ? answer.result() : null;
     }
@@ -338,7 +351,7 @@ final class SentinelSession {
         listener.viewed(this, master, seen.get(), named);
     }
 
-    /** It answers what it was connected to for: a login that may subscribe and not ask is none. */
+    /** Reports the Sentinel as up once it answers a question; a login that may only subscribe is of no use. */
     private void useful() {
         if (!useful) {
             useful = true;
@@ -346,7 +359,7 @@ final class SentinelSession {
         }
     }
 
-    /** The end of these connections; the next ones are tried at once if these were of use for a while. */
+    /** Closes both connections and reconnects, at once if they had worked for a while. */
     private void lost(int own, Throwable why) {
         if (own != generation || closed) {
             return;
@@ -356,7 +369,7 @@ final class SentinelSession {
         backoff = steady ? Backoff.NONE : backoff.failed();
         useful = false;
         listener.down(this, ConnectionError.why(why));
-        Duration longest = why instanceof RedisProtocolException ? LONGEST_WAIT_FOR_SENSE : LONGEST_WAIT;
+        Duration longest = why instanceof RedisProtocolException ? LONGEST_WAIT_AFTER_PROTOCOL_ERROR : LONGEST_WAIT;
         Duration wait = backoff.wait(longest, ThreadLocalRandom.current().nextDouble());
         dialer.vertx().setTimer(Math.max(1, wait.toMillis()), fired -> connect());
     }

@@ -28,16 +28,16 @@ import org.bolabaden.outrider.registry.SentinelSettings;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * The sessions to all sentinels: those that the registry names, and those that these know. Each has one session for all the
- * services that it is asked about in the same way. To be used on its event loop alone; the snapshot is for any thread.
+ * Holds the sessions to all Sentinels: those in the registry, and those that they know. One session serves all services
+ * that use the same login and TLS setting. Confined to its event loop; any thread may read the snapshot.
  */
 final class SentinelSet {
-    /** Of those that are found out, of one service. */
+    /** The most Sentinels that are discovered for one service, beside the configured ones. */
     static final int MOST_DISCOVERED = 32;
 
-    // One that is met again and again must not be dropped each time that another is silent for a moment.
+    // A discovered Sentinel's session is kept this long, so that it survives a short silence of those that report it.
     private static final Duration KEPT = Duration.ofSeconds(30);
-    // At the start everybody is silent for a moment.
+    // A Sentinel that was never reached is not reported as lost for this long, since connecting takes a moment.
     private static final Duration START = Duration.ofSeconds(3);
 
     private final RedisConnector dialer;
@@ -52,18 +52,18 @@ final class SentinelSet {
     private boolean looksAgain;
     private volatile List<ConnectionStatus> reached = List.of();
 
-    /** One sentinel, as it is reached in one way. */
+    /** One Sentinel, reached with one login and TLS setting. */
     private static final class Member {
         private final SentinelSession session;
         private final Map<ServiceName, OrderedSignals> relays = new HashMap<>();
         private final Map<ServiceName, Map<SentinelId, Endpoint>> others = new HashMap<>();
         private final Map<ServiceName, String> silent = new HashMap<>();
-        private final Set<ServiceName> nowhere = new HashSet<>();
+        private final Set<ServiceName> unresolved = new HashSet<>();
         private Instant wantedAt;
         private Instant since;
         private boolean up;
-        private boolean toldLost;
-        private boolean toldDeaf;
+        private boolean reportedLost;
+        private boolean reportedNotSubscribed;
         private String reason = "not reached yet";
 
         private Member(SentinelSession session, Instant now) {
@@ -82,9 +82,9 @@ final class SentinelSet {
     }
 
     /**
-     * Asks about these services from now on.
+     * Asks the Sentinels about these services from now on.
      *
-     * @param soon those of which a change is near
+     * @param soon the services whose primary may change soon
      */
     void follow(Collection<WatchedService> watches, Set<ServiceName> soon) {
         Map<ServiceName, TrackedMaster> next = new HashMap<>();
@@ -101,7 +101,7 @@ final class SentinelSet {
         arrange();
     }
 
-    /** Brings the sessions to what is wanted now. */
+    /** Opens and closes sessions to match the configured and discovered Sentinels. */
     private void arrange() {
         Instant now = clock.instant();
         Map<ConnectionTarget, Set<ServiceName>> wanted = wanted();
@@ -117,7 +117,7 @@ final class SentinelSet {
         for (Member member : List.copyOf(members.values())) {
             Set<ServiceName> services = wanted.get(member.session.place());
             if (services != null) {
-                concern(member, services);
+                assign(member, services);
             } else if (now.isAfter(member.wantedAt.plus(KEPT)) || !stillFollowed(member)) {
                 members.remove(member.session.place());
                 member.relays.values().forEach(relay -> relay.lost(now));
@@ -126,10 +126,10 @@ final class SentinelSet {
                 later();
             }
         }
-        told();
+        publishStatus();
     }
 
-    /** Looks again when one that is not wanted now has not been for long. */
+    /** Schedules another pass, which closes the sessions that are still unwanted by then. */
     private void later() {
         if (!looksAgain) {
             looksAgain = true;
@@ -144,7 +144,7 @@ final class SentinelSet {
         return member.relays.keySet().stream().anyMatch(settings::containsKey);
     }
 
-    private void concern(Member member, Set<ServiceName> services) {
+    private void assign(Member member, Set<ServiceName> services) {
         Instant now = clock.instant();
         member.relays.keySet().stream()
                 .filter(service -> !services.contains(service))
@@ -153,7 +153,7 @@ final class SentinelSet {
                     Optional.ofNullable(member.relays.remove(service)).ifPresent(relay -> relay.lost(now));
                     member.others.remove(service);
                     member.silent.remove(service);
-                    member.nowhere.remove(service);
+                    member.unresolved.remove(service);
                 });
         services.forEach(service -> member.relays.computeIfAbsent(
                 service,
@@ -172,7 +172,7 @@ final class SentinelSet {
     private Map<ConnectionTarget, Set<ServiceName>> wanted() {
         Map<ConnectionTarget, Set<ServiceName>> wanted = new LinkedHashMap<>();
         settings.forEach((service, how) -> Stream.concat(how.sentinels().stream(), discovered(service, how).stream())
-                // Most sentinels have no login: Redis' own password is none of their business.
+                // Most Sentinels need no login, so Redis' own password is sent only if one asks for it.
                 .map(address -> new ConnectionTarget(
                         address,
                         how.login(),
@@ -183,7 +183,10 @@ final class SentinelSet {
         return wanted;
     }
 
-    /** Those that more than half of the configured ones know: a single rogue makes us connect to nobody. */
+    /**
+     * Returns the Sentinels that more than half of the configured ones know, so that a single rogue Sentinel cannot
+     * make us connect anywhere.
+     */
     private Set<Endpoint> discovered(ServiceName service, SentinelSettings how) {
         Map<Map.Entry<SentinelId, Endpoint>, Integer> reports = new HashMap<>();
         for (Member member : members.values()) {
@@ -213,25 +216,27 @@ final class SentinelSet {
                 .collect(Collectors.toSet());
     }
 
-    /** It is subscribed, has said who it is, and answers. */
+    /** Records that the Sentinel is subscribed to, has given its id, and answers. */
     void up(SentinelSession session, SentinelId id) {
         of(session).ifPresent(member -> {
             Instant now = clock.instant();
             member.up = true;
             member.since = now;
             member.reason = "";
-            if (member.toldLost) {
-                member.toldLost = false;
+            if (member.reportedLost) {
+                member.reportedLost = false;
                 events.emit(Event.info("sentinel_found")
                         .backend(session.place().address())
                         .change("lost", "up")
                         .reason("it answers again"));
             }
-            told();
+            publishStatus();
         });
     }
 
-    /** What it holds of that master, and whom it knows; the addresses are as it names them. */
+    /**
+     * Passes on a Sentinel's view of a master and the other Sentinels that it knows, with its spelling of addresses.
+     */
     void viewed(SentinelSession session, String master, MasterView view, Map<SentinelId, Endpoint> others) {
         of(session).ifPresent(member -> {
             boolean room = true;
@@ -254,18 +259,18 @@ final class SentinelSet {
         Map<SentinelId, Endpoint> known = new HashMap<>();
         others.forEach((other, address) -> known.put(other, names.canonical(address, about.sentinels())));
         member.silent.remove(service);
-        member.nowhere.remove(service);
+        member.unresolved.remove(service);
         if (!known.equals(member.others.put(service, known))) {
-            // Whom it knows decides whom we connect to.
+            // The Sentinels that this one knows decide which others we connect to.
             dialer.vertx().runOnContext(later -> arrange());
         }
         return relay.viewed(clock.instant(), id.get(), about.canonical(view, names), known);
     }
 
-    /** Its login may ask and not subscribe, so that what it publishes is not heard. */
+    /** Warns once that the login may ask the Sentinel but not subscribe, so that its events are missed. */
     void deaf(SentinelSession session, String why) {
-        of(session).filter(member -> !member.toldDeaf).ifPresent(member -> {
-            member.toldDeaf = true;
+        of(session).filter(member -> !member.reportedNotSubscribed).ifPresent(member -> {
+            member.reportedNotSubscribed = true;
             events.emit(Event.warn("sentinel_not_subscribed")
                     .backend(session.place().address())
                     .reason(why
@@ -274,11 +279,11 @@ final class SentinelSet {
         });
     }
 
-    /** What it said before stays its word. */
+    /** Warns that the Sentinel cannot resolve its primary's name. Its previous view stays in force. */
     void nowhere(SentinelSession session, String master) {
         of(session)
                 .ifPresent(member -> concerned(member, master).stream()
-                        .filter(member.nowhere::add)
+                        .filter(member.unresolved::add)
                         .forEach(service -> events.emit(Event.warn("sentinel_primary_unresolved")
                                 .backend(session.place().address())
                                 .service(service.value())
@@ -286,7 +291,7 @@ final class SentinelSet {
                                         + " server, or set 'sentinel announce-hostnames yes'"))));
     }
 
-    /** It monitors no master of that name. */
+    /** Records that the Sentinel monitors no master of that name. */
     void unknown(SentinelSession session, String master) {
         of(session).ifPresent(member -> {
             for (ServiceName service : concerned(member, master)) {
@@ -311,7 +316,7 @@ final class SentinelSet {
                 }));
     }
 
-    /** It is not heard any more, or could not be reached. */
+    /** Records that the connection to the Sentinel was lost, or could not be made. */
     void down(SentinelSession session, String why) {
         of(session).ifPresent(member -> {
             Instant now = clock.instant();
@@ -319,21 +324,21 @@ final class SentinelSet {
                 member.up = false;
                 member.since = now;
             }
-            boolean toTell = !member.toldLost
+            boolean toTell = !member.reportedLost
                     && (!member.reason.equals("not reached yet") || now.isAfter(member.since.plus(START)));
             if (toTell) {
-                member.toldLost = true;
+                member.reportedLost = true;
                 events.emit(Event.warn("sentinel_lost")
                         .backend(session.place().address())
                         .change("up", "lost")
                         .reason(why));
             }
-            if (member.toldLost) {
+            if (member.reportedLost) {
                 member.reason = why;
             }
             member.others.clear();
             member.relays.values().forEach(relay -> relay.lost(now));
-            told();
+            publishStatus();
         });
     }
 
@@ -349,7 +354,7 @@ final class SentinelSet {
                 .toList();
     }
 
-    private void told() {
+    private void publishStatus() {
         List<ConnectionStatus> all = new ArrayList<>();
         members.values().forEach(member -> {
             Optional<String> wrong =
@@ -365,7 +370,9 @@ final class SentinelSet {
         reached = List.copyOf(all);
     }
 
-    /** Has one after the other begin a failover of the service's master until one does; fails with the last one's words. */
+    /**
+     * Asks the Sentinels in turn to fail over the service's master until one does; else fails with the last refusal.
+     */
     Future<Void> failover(ServiceName service) {
         TrackedMaster about = followed.get(service);
         if (about == null) {
@@ -380,7 +387,7 @@ final class SentinelSet {
         return done;
     }
 
-    /** How each is reached now. Any thread. */
+    /** Returns the state of the connection to each Sentinel. Any thread may call it. */
     List<ConnectionStatus> reached() {
         return reached;
     }

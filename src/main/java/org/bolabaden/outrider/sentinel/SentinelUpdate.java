@@ -5,19 +5,19 @@ import java.util.Map;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * News for who follows a master: all that a decision can depend on. Of one connection they are in the order in which they
- * arrived; those of a connection that was lost end with {@link Lost}. Whoever answers at an address may claim any id: each
- * says at which address it was said.
+ * A signal for the tracker of a master; decisions depend on nothing else. The signals of one connection keep their
+ * order, and end with {@link Lost} if the connection is lost. Any server can claim any Sentinel's id, so each signal
+ * also carries the address that it came from.
  */
 public sealed interface SentinelUpdate {
-    /** When it arrived. */
+    /** Returns when the signal arrived. */
     Instant at();
 
     /**
-     * A sentinel is connected, subscribed, and has said what it holds of the master.
+     * A connected and subscribed Sentinel has reported its view of the master.
      *
-     * @param address where it is reached: as configured, or as another one named it
-     * @param others whom it knows beside itself, and where
+     * @param address where it is reached, as configured or as another Sentinel reported
+     * @param others the other Sentinels that it knows, with their addresses
      */
     record Viewed(Instant at, SentinelId sentinel, Endpoint address, MasterView view, Map<SentinelId, Endpoint> others)
             implements SentinelUpdate {
@@ -34,7 +34,7 @@ public sealed interface SentinelUpdate {
     record Heard(Instant at, SentinelId sentinel, Endpoint address, SentinelEvent event) implements SentinelUpdate {}
 
     /**
-     * A sentinel is no longer heard: what it said last counts no more.
+     * The connection to a Sentinel was lost, so its last view no longer counts.
      *
      * @param address where it was reached, as in {@link Viewed}
      */
@@ -49,13 +49,12 @@ public sealed interface SentinelUpdate {
     record Answered(Instant at, Endpoint redis, RedisRole role, Instant asked) implements SentinelUpdate {}
 
     /**
-     * Something was done about a failover that the follower itself does not see.
+     * A step of a failover that the tracker cannot see itself, such as HAProxy cutting sessions.
      *
-     * @param kind what
-     * @param detail for people
+     * @param detail a note for operators
      */
     record Noted(Instant at, Failover.Kind kind, String detail) implements SentinelUpdate {}
 
-    /** Time went by. */
+    /** A signal that only tells the tracker that time has passed. */
     record Ticked(Instant at) implements SentinelUpdate {}
 }

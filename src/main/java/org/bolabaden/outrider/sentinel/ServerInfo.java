@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 record ServerInfo(String runId, long keys, boolean appendOnly) {
     private static final Pattern DATABASE = Pattern.compile("db[0-9]{1,9}:keys=([0-9]{1,12}),.*");
 
-    /** Empty: the text is no answer to {@code INFO}, or the server is still loading its data. */
+    /** Parses the answer to {@code INFO}; empty if the text is something else, or the server is still loading data. */
     static Optional<ServerInfo> parse(String info) {
         Map<String, String> fields = new HashMap<>();
         long keys = 0;

@@ -2,9 +2,5 @@ package org.bolabaden.outrider.sentinel;
 
 import org.bolabaden.outrider.registry.ServiceName;
 
-/**
- * What travels on the channel {@code sentinel-signals}.
- *
- * @param service whose primary it is news about
- */
+/** A message on the channel {@code sentinel-signals}: one signal about one service's primary. */
 public record ServiceUpdate(ServiceName service, SentinelUpdate signal) {}

@@ -11,13 +11,12 @@ import org.bolabaden.outrider.registry.SentinelSettings;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * Whose primary is followed, and by whose word.
+ * A service whose primary is tracked, with the Sentinels that report on it.
  *
- * @param service the service
- * @param master its name among the sentinels
- * @param sentinels where they listen, as configured
+ * @param master the master's name among the Sentinels
+ * @param sentinels the Sentinels' addresses, as configured
  * @param listed the service's backends, by their address
- * @param isolation how long the present primary stays while no majority is heard; empty: for good
+ * @param isolation how long the present primary stays while no majority is heard; empty means forever
  */
 record TrackedMaster(
         ServiceName service,
@@ -30,23 +29,22 @@ record TrackedMaster(
         listed = Map.copyOf(listed);
     }
 
-    /** As the registry has it. */
     static TrackedMaster of(WatchedService watch, SentinelSettings settings) {
         return new TrackedMaster(
                 watch.service(), settings.master(), settings.sentinels(), watch.listed(), settings.isolation());
     }
 
-    /** Whether it is about this master, or about the sentinel itself. */
+    /** Returns true if the event is about this master, or about the Sentinel itself. */
     boolean concerns(SentinelEvent event) {
         return !(event instanceof SentinelEvent.OfMaster own) || own.master().equals(master);
     }
 
-    /** The same view, with the backend's own address where it means one. */
+    /** Returns the view with the primary's address spelled as in the registry, if it is a listed backend. */
     MasterView canonical(MasterView view, HostResolver names) {
         return new MasterView(names.canonical(view.address(), listed.keySet()), view.epoch(), view.flags());
     }
 
-    /** The same event, with the backends' own addresses where it means them. */
+    /** Returns the event with the addresses of listed backends spelled as in the registry. */
     SentinelEvent canonical(SentinelEvent event, HostResolver names) {
         return switch (event) {
             case SentinelEvent.SelectedReplica chosen ->

@@ -8,8 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
 /**
- * What waits to be taken from the channel. Bounded: what does not fit is refused, and who offered it asks the sentinel again
- * later. Nothing is lost by that but time: whatever counts is in the next answers. Offered to by one thread.
+ * The bounded buffer of the channel {@code sentinel-signals}. A signal that does not fit is refused, and its Sentinel
+ * is asked again later. That only costs time, because the next answers hold everything that counts. Only one thread may
+ * offer signals.
  */
 final class UpdateBuffer implements Flow.Publisher<Message<ServiceUpdate>> {
     private final BlockingQueue<Message<ServiceUpdate>> waiting;
@@ -21,7 +22,7 @@ final class UpdateBuffer implements Flow.Publisher<Message<ServiceUpdate>> {
         channel = UnicastProcessor.create(waiting, () -> {});
     }
 
-    /** Whether it was taken. */
+    /** Adds the signal, or returns false if the buffer is full. */
     boolean offer(ServiceUpdate signal) {
         if (waiting.remainingCapacity() == 0) {
             refused.incrementAndGet();
@@ -31,7 +32,7 @@ final class UpdateBuffer implements Flow.Publisher<Message<ServiceUpdate>> {
         return true;
     }
 
-    /** How many were refused since the start. */
+    /** Returns how many signals were refused since the start. */
     long refused() {
         return refused.get();
     }

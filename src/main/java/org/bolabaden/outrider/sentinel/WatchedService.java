@@ -11,23 +11,21 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * A service of which there is one primary at the most, and how that is found out.
+ * A service that has at most one primary.
  *
- * @param service which
- * @param source by whose word
- * @param listed its backends, by the address at which they are reached: nobody else is ever connected to
+ * @param source how the primary is found
+ * @param listed the service's backends by address; no other Redis server is ever connected to
  */
 public record WatchedService(ServiceName service, PrimarySource source, Map<Endpoint, BackendId> listed) {
     public WatchedService {
         listed = Map.copyOf(listed);
     }
 
-    /** Empty: the service has no primary. */
+    /** Returns the service to watch, or empty if it has no primary. */
     public static Optional<WatchedService> of(Service service) {
         return source(service).map(source -> new WatchedService(service.name(), source, listed(service)));
     }
 
-    /** The one place that asks the registry by whose word a primary is found. */
     private static Optional<PrimarySource> source(Service service) {
         return service.primary();
     }

@@ -1,8 +1,8 @@
 /**
- * Who a Redis service's primary is. In come what each sentinel says (views, votes, events) and what each Redis says of itself
- * (ROLE); out goes, for each service, one {@link org.bolabaden.outrider.sentinel.Primary}: the backend that sessions may go to,
- * or none. The decision ({@code FailoverRules}, {@code MasterTracker}) is pure; connections to sentinels and servers live in
- * the shell around it. It never offers two, and never one that a later epoch has replaced.
+ * Finds the primary of each Redis service. In come each Sentinel's views, votes and events, and each Redis server's
+ * answer to ROLE. Out goes one {@link org.bolabaden.outrider.sentinel.Primary} for each service: the backend that may
+ * get sessions, or none. The decision ({@code FailoverRules}, {@code MasterTracker}) is pure; the classes around it
+ * hold the connections. The package never offers two primaries, nor one that a later epoch has replaced.
  */
 @NullMarked
 package org.bolabaden.outrider.sentinel;
