@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the running HAProxy is, as one worker told it in one breath.
+ * The state of the running HAProxy, read from one worker on one connection.
  *
- * @param worker who told
- * @param servers by name, in HAProxy's order
+ * @param worker the worker that answered
+ * @param servers the servers by name, in HAProxy's order
  * @param serverStats statistics by server; may lack a server that was added since the last full reading
  * @param backendStats statistics by backend
  */
@@ -25,28 +25,28 @@ public record ActualState(
         Map<ServerRef, ServerState> servers,
         Map<ServerRef, ProxyStats> serverStats,
         Map<String, ProxyStats> backendStats) {
-    /** Beyond it, one table of all backends is cheaper than many. */
+    /** With more backends than this, one table of all backends is cheaper to read than one table for each. */
     static final int FEW_BACKENDS = 8;
 
     public ActualState {
         servers = Collections.unmodifiableMap(new LinkedHashMap<>(servers));
-        // Not Map.copyOf: names that count up have hashes in a row, among which its probing goes far.
+        // Map.copyOf is avoided: numbered names have consecutive hashes, which make its linear probing slow.
         serverStats = Collections.unmodifiableMap(new HashMap<>(serverStats));
         backendStats = Collections.unmodifiableMap(new HashMap<>(backendStats));
     }
 
     /**
-     * Reads everything, on one connection.
+     * Reads the state of all backends and servers on one connection.
      *
-     * @throws IOException when nobody answers within the socket's deadline, or something that is not HAProxy
+     * @throws IOException if HAProxy does not answer within the socket's deadline, or another program answers
      */
     public static ActualState read(RuntimeSocket socket) throws IOException {
-        // Type 6: backends (2) and servers (4).
+        // In "show stat", type 6 selects backends (2) and servers (4).
         return of(socket.ask("show info", "show servers state", "show stat -1 6 -1"));
     }
 
     /**
-     * Reads the backends of these servers alone where they are few and HAProxy tells of them by name, and else everything.
+     * Reads only the backends of these servers if they are few and can be asked for by name; else reads everything.
      *
      * @throws IOException as {@link #read(RuntimeSocket)}
      */
@@ -67,7 +67,7 @@ public record ActualState(
         }
     }
 
-    /** Of the answer to {@code show info}, and then in turn tables of states and of statistics. */
+    /** Parses the answer to {@code show info}, followed by pairs of a table of states and a table of statistics. */
     private static ActualState of(List<String> answers) throws UnreadableReplyException {
         Map<ServerRef, ServerState> states = new LinkedHashMap<>();
         Map<ServerRef, ProxyStats> servers = new HashMap<>();
@@ -85,7 +85,7 @@ public record ActualState(
         return new ActualState(WorkerInfo.parse(answers.getFirst()), states, servers, backends);
     }
 
-    /** The same with other servers in some backends, as read from the same worker since. */
+    /** Returns a copy in which the servers of these backends are replaced by newer rows from the same worker. */
     ActualState with(Collection<String> backends, List<ServerState> rows) {
         Map<ServerRef, ServerState> merged = new LinkedHashMap<>(servers);
         merged.keySet().removeIf(ref -> backends.contains(ref.backend()));
@@ -93,18 +93,17 @@ public record ActualState(
         return new ActualState(worker, merged, serverStats, backendStats);
     }
 
-    /** The server of that name. */
     public Optional<ServerState> server(ServerRef ref) {
         return Optional.ofNullable(servers.get(ref));
     }
 
-    /** Whether it is a {@code backup} server. */
+    /** Returns true if the server is a {@code backup} server. */
     public boolean backup(ServerRef ref) {
         ProxyStats row = serverStats.get(ref);
         return row != null && row.backup();
     }
 
-    /** Sessions that it has open. */
+    /** Returns the number of the server's open sessions. */
     long sessions(ServerRef ref) {
         ProxyStats row = serverStats.get(ref);
         return row == null ? 0 : row.sessions();

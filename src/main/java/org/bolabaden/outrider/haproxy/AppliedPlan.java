@@ -1,9 +1,8 @@
 package org.bolabaden.outrider.haproxy;
 
 /**
- * That a worker was read to be as a plan wants it.
+ * The proof that a HAProxy worker matches a plan.
  *
- * @param workerPid the worker
- * @param sequence the plan's number; 0: no plan was submitted yet, and there is nothing to prove
+ * @param sequence the plan's number; 0 if no plan was submitted yet, so that there is nothing to prove
  */
 public record AppliedPlan(long workerPid, long sequence) {}

@@ -3,36 +3,37 @@ package org.bolabaden.outrider.haproxy;
 import java.time.Duration;
 
 /**
- * Is told what the {@link RuntimeApplier} does, on its thread: for metrics. Must not block; what it throws is reported
- * as a fault of the applier's loop.
+ * Receives what the {@link RuntimeApplier} does, for metrics. It is called on the applier's thread and must not block;
+ * its exceptions are reported as faults of the applier's loop.
  */
 public interface ApplierListener {
-    /** Tells nobody. */
+    /** A listener that ignores everything. */
     ApplierListener NONE = new ApplierListener() {};
 
     /** HAProxy answers, and was made to match the plan if there is one. */
     default void up() {}
 
-    /** HAProxy does not answer; told at each attempt. */
+    /** Called at each attempt at which HAProxy does not answer. */
     default void down() {}
 
     /**
-     * Commands were sent.
+     * Called after commands were sent to HAProxy.
      *
-     * @param accepted how many HAProxy carried out
-     * @param refused how many it did not
+     * @param accepted how many commands HAProxy carried out
+     * @param refused how many it refused
      */
     default void commands(int accepted, int refused) {}
 
-    /** That many settings were no longer as they had been proven to be, though nothing was planned anew. */
+    /** Called when this many settings in HAProxy were found changed although the plan was not. */
     default void drift(int settings) {}
 
     /**
-     * A plan is proven to be in force.
+     * Called when a plan is proven to be in force.
      *
      * @param sequence the plan's number
-     * @param sinceCause from what caused the plan (of several that were overtaken, the first) to the proof
-     * @param commands how many it took; 0: it was so already
+     * @param sinceCause the time from the plan's cause to the proof; if it superseded other plans, from the earliest
+     *     cause
+     * @param commands how many commands it took; 0 if HAProxy matched already
      */
     default void applied(long sequence, Duration sinceCause, int commands) {}
 }

@@ -12,7 +12,10 @@ import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.render.Candidate;
 import org.bolabaden.outrider.render.OutputCheck;
 
-/** HAProxy cannot ask another server about a request without a script: a file that loads ours has it beside itself before it is judged. */
+/**
+ * Writes the Lua script for forward authentication beside each file that loads it, before the file is validated.
+ * HAProxy cannot ask another server about a request without a script.
+ */
 public final class AuthScript implements OutputCheck {
     private static final String FILE = "outrider-auth.lua";
 
@@ -22,7 +25,8 @@ public final class AuthScript implements OutputCheck {
             try {
                 if (candidate.text().contains("\n  lua-load " + FILE)) {
                     keep(candidate.file().resolveSibling(FILE));
-                    // Behind a link, the file is judged in another directory than HAProxy finds it in.
+                    // If the output is a link, it is validated in another directory than the one in which HAProxy finds
+                    // it.
                     if (AtomicFile.isPending(candidate.file())) {
                         keep(candidate.template().output().resolveSibling(FILE));
                     }

@@ -12,23 +12,24 @@ import java.util.stream.IntStream;
 /**
  * An address and a port that a configuration binds.
  *
- * @param host as HAProxy takes it: an address or a name without brackets; {@code *} for all of IPv4, {@code ::} for IPv6
+ * @param host as HAProxy takes it: an address or a name without brackets; {@code *} for all of IPv4, {@code ::} for
+ *     IPv6
  * @param ipv6 whether it is to be an IPv6 socket
  * @param port 1 to 65535
  */
 record BindAddress(String host, boolean ipv6, int port) {
-    // A range of more ports is somebody's test, and would be some hundred milliseconds of trying.
+    // Larger port ranges are skipped: they are hardly real, and trying them would take some hundred milliseconds.
     private static final int MOST_PORTS = 1_000;
     private static final Pattern BIND = Pattern.compile("\\s*bind\\s+(.*)");
     private static final Pattern ADDRESS =
             Pattern.compile("(?:(ipv4|ipv6|tcp|tcp4|tcp6)@)?(.*):([0-9]{1,5})(?:-([0-9]{1,5}))?");
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._:-]*|\\*");
-    // With these the kernel binds what it would refuse us, or binds it elsewhere.
+    // Bind lines with these options are skipped: the kernel allows them what it would refuse us, or binds elsewhere.
     private static final Set<String> ELSEWHERE = Set.of("transparent", "namespace", "interface");
 
     /**
-     * All that a text binds over TCP; what needs HAProxy's environment to be understood is left out. An address that several
-     * lines share by {@code thread} is there once.
+     * Returns the TCP addresses that a configuration binds, except those that depend on HAProxy's environment. An
+     * address that several lines share by {@code thread} is listed once.
      */
     static List<BindAddress> parse(String configuration) {
         List<BindAddress> binds = new ArrayList<>();

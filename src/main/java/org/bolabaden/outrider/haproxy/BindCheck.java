@@ -27,25 +27,25 @@ import org.bolabaden.outrider.render.OutputCheck;
 import org.bolabaden.outrider.render.Proxy;
 
 /**
- * Sees what {@code haproxy -c} cannot: an address that is not this machine's, a port that another program holds, and one
- * that is bound twice. HAProxy would try for 2 s and then go on with its old file.
+ * Finds the faults that {@code haproxy -c} cannot: an address that is not this machine's, a port that another program
+ * holds, and a port that is bound twice. HAProxy would try for 2 s and then go on with its old file.
  *
- * <p>What the files on disk do not bind yet is bound for a moment, as HAProxy would ({@code SO_REUSEPORT}), and never
- * listened on, so that no connection comes our way. Where we may not bind, or HAProxy lives in another network namespace,
- * nothing is judged that way.
+ * <p>Each address that the files on disk do not bind yet is bound for a moment, as HAProxy would
+ * ({@code SO_REUSEPORT}). It is never listened on, so no connection arrives here. The trial is skipped where we may not
+ * bind, or where HAProxy runs in another network namespace.
  */
 public final class BindCheck implements OutputCheck {
     private static final Path OUR_NETWORK = Path.of("/proc/self/net");
 
-    /** What a fault begins with when another program listens there. */
+    /** The start of the message for a port on which another program listens. */
     static final String HELD = "the port is held by another program";
 
     private final HaproxyNetwork network;
 
     /**
-     * A check.
+     * Creates the check of bind addresses.
      *
-     * @param worker the process id of HAProxy's worker; empty while it is not known: then it is taken to be at home here
+     * @param worker the process id of HAProxy's worker; while it is unknown, HAProxy is assumed to share our network
      */
     public BindCheck(Supplier<OptionalLong> worker) {
         this.network = new HaproxyNetwork(worker);
@@ -76,7 +76,7 @@ public final class BindCheck implements OutputCheck {
         return problems;
     }
 
-    /** What HAProxy holds already; a bind may also move from one of its files to another. */
+    /** Returns the addresses that HAProxy's files on disk bind already; a bind may move from one file to another. */
     private static Set<BindAddress> onDisk(List<Candidate> candidates) {
         Set<BindAddress> known = new HashSet<>();
         for (Candidate candidate : candidates) {
@@ -84,9 +84,10 @@ public final class BindCheck implements OutputCheck {
                 known.addAll(
                         BindAddress.parse(Files.readString(candidate.template().output())));
             } catch (NoSuchFileException first) {
-                // All of it is new.
+                // The file does not exist yet, so all its binds are new.
             } catch (IOException unreadable) {
-                // Then more is tried than need be, and HAProxy's own sockets stand in nobody's way.
+                // More addresses are then tried than necessary, which is harmless: HAProxy's own sockets do not block
+                // the trial.
             }
         }
         return known;
@@ -94,7 +95,7 @@ public final class BindCheck implements OutputCheck {
 
     static Optional<String> fault(BindAddress bind) {
         if (bind.host().equals("::") && !RenderingContext.listeners(OUR_NETWORK).contains(bind.port())) {
-            // We could try it for both families alone, and HAProxy itself may hold the other one.
+            // We can only try "::" for IPv4 and IPv6 together, and HAProxy itself may hold the IPv4 port.
             return Optional.empty();
         }
         try (SocketChannel channel =
@@ -108,7 +109,7 @@ public final class BindCheck implements OutputCheck {
         } catch (UnknownHostException unknown) {
             return Optional.of("the host " + bind.host() + " has no address here");
         } catch (IOException | UnsupportedOperationException | UnsupportedAddressTypeException unable) {
-            // No IPv6, no SO_REUSEPORT: that tells of us, not of the bind.
+            // This process lacks IPv6 or SO_REUSEPORT, which says nothing about the bind.
             return Optional.empty();
         }
     }
@@ -120,7 +121,7 @@ public final class BindCheck implements OutputCheck {
         if (said.contains("cannot assign")) {
             return Optional.of(bind.host() + " is no address of this machine; give one that is, or *");
         }
-        // Not permitted to us; HAProxy may be.
+        // We may not bind this port, but HAProxy may be allowed to.
         return Optional.empty();
     }
 }

@@ -12,8 +12,9 @@ import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.registry.Service;
 
 /**
- * What to write into services.yaml where HAProxy's own check asks for more than ours: who the primary is, whether a cluster is
- * in step. Until then HAProxy goes on deciding, and Outrider takes for healthy whom it holds down. Pure.
+ * Suggests what to write into services.yaml when HAProxy's own check asks for more than ours, such as which server is
+ * the primary or whether a cluster is in sync. Until then HAProxy goes on deciding, and Outrider takes servers for
+ * healthy that HAProxy holds down. Pure.
  */
 public final class CheckAdvice {
     private static final Set<Integer> REDIS = Set.of(6379, 6380);
@@ -21,20 +22,22 @@ public final class CheckAdvice {
 
     private CheckAdvice() {}
 
-    /** One line for each service of which a running HAProxy holds a server down that our check cannot know to be out. */
+    /**
+     * Returns one line of advice for each service with a server that HAProxy holds down for a reason our check misses.
+     */
     public static List<String> of(ActualState actual, Collection<Service> services) {
-        ServerMapping binding = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
+        ServerMapping mapping = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
         ProxyChecks checks = new ProxyChecks();
         checks.observe(actual);
         List<String> lines = new ArrayList<>();
         for (Service service : services) {
             List<ServerState> down = service.backends().stream()
-                    .flatMap(backend -> bound(backend, binding, actual).stream()
+                    .flatMap(backend -> bound(backend, mapping, actual).stream()
                             .filter(server -> !asksTheSame(backend.check(), server)))
                     .filter(server -> server.checkedDown() && server.checkEnabled() && !checks.onlyConnect(server))
                     .toList();
             boolean otherServes = service.backends().stream()
-                    .flatMap(backend -> bound(backend, binding, actual).stream())
+                    .flatMap(backend -> bound(backend, mapping, actual).stream())
                     .anyMatch(ServerState::serving);
             if (!down.isEmpty() && otherServes && service.primary().isEmpty()) {
                 lines.add(
@@ -46,7 +49,7 @@ public final class CheckAdvice {
         return lines;
     }
 
-    /** What to write so that our check sees why HAProxy's holds that server down; empty: it is no matter of that. */
+    /** Returns the advice that lets our check see why HAProxy holds the server down; empty if no advice applies. */
     static Optional<String> toSee(Service service, Check ours, ServerState server, Optional<ProxyStats> row) {
         boolean asks = !server.checkedWhereItServes()
                 || row.map(ProxyChecks::result).filter(ProxyChecks::asks).isPresent();
@@ -58,8 +61,8 @@ public final class CheckAdvice {
                 : Optional.empty();
     }
 
-    private static Optional<ServerState> bound(Backend backend, ServerMapping binding, ActualState actual) {
-        return Optional.ofNullable(binding.servers().get(backend.id()))
+    private static Optional<ServerState> bound(Backend backend, ServerMapping mapping, ActualState actual) {
+        return Optional.ofNullable(mapping.servers().get(backend.id()))
                 .filter(ref -> !ServerMapping.isOurs(ref.server()))
                 .flatMap(actual::server);
     }
@@ -78,7 +81,7 @@ public final class CheckAdvice {
         return servers.stream().map(server -> server.ref().toString()).collect(Collectors.joining(", "));
     }
 
-    /** What makes our check of that service ask what HAProxy's asks. */
+    /** Returns the setting that makes our check of the service ask the same as HAProxy's check. */
     static String remedy(Service service, ServerState server) {
         if (!server.checkedWhereItServes()) {
             return "\"check: {type: http, port: " + server.checkPort() + "}\", with the path of haproxy.cfg";

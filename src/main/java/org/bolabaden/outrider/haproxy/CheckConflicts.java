@@ -16,9 +16,10 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Servers that the plan wants ready while HAProxy's own check says they are down. In a backend of ours we overrule it once,
- * and again only after a while: two checkers that fight would make a server flap at the speed of the faster one. In one
- * that the user wrote himself HAProxy's check stands, and what to write so that ours asks the same is told once.
+ * Tracks the servers that the plan wants ready while HAProxy's own check says that they are down. In a backend that we
+ * render, HAProxy's check is overruled once, and again only after a while: two checkers that fight would make the
+ * server flap. In a hand-written backend HAProxy's check stands, and the operator is told once how to make our check
+ * ask the same.
  */
 final class CheckConflicts {
     static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -41,7 +42,7 @@ final class CheckConflicts {
         overruled.put(server, nowNanos);
     }
 
-    /** Compares; reports what is new, and what is settled. */
+    /** Compares the plan with HAProxy's checks, and reports each conflict that begins or ends. */
     void observe(DesiredState desired, ActualState actual, Plan plan, long nowNanos) {
         Map<ServerRef, DesiredState.Server> ours = new HashMap<>();
         Set<ServerRef> now = new HashSet<>();
@@ -59,7 +60,7 @@ final class CheckConflicts {
                 report(server);
             });
         }
-        // A server that we have just overruled is up by our word: HAProxy's check has yet to speak.
+        // A server that we have just overruled is up only because we said so; HAProxy has yet to check it again.
         disputed.removeIf(ref -> !now.contains(ref) && mayOverrule(ref, nowNanos) && settle(ref, ours.get(ref)));
         overruled.keySet().removeIf(ref -> !actual.servers().containsKey(ref));
     }

@@ -7,18 +7,21 @@ import org.bolabaden.outrider.registry.Weight;
 
 /** One change of the running HAProxy. {@link #line()} is what is sent; values were validated at construction. */
 sealed interface Command {
-    /** The server that it changes. */
+    /** Returns the server that the command changes. */
     ServerRef server();
 
     record SetState(ServerRef server, Admin admin) implements Command {}
 
     record SetWeight(ServerRef server, Weight weight) implements Command {}
 
-    /** All that a static algorithm (source, static-rr, first …) accepts: the initial weight, or none of it. */
+    /**
+     * Sets a server's weight to 100 % or 0 %, which is all that a static algorithm (source, static-rr, first …)
+     * accepts.
+     */
     record SetFullWeight(ServerRef server, boolean full) implements Command {}
 
     record SetAddress(ServerRef server, InetAddress address, int port) implements Command {
-        // 2.6 says "no need to change the addr, port changed from …", 3.x only the half that changed.
+        // HAProxy 2.6 answers "no need to change the addr, port changed from …"; 3.x names only the part that changed.
         private static final Pattern CHANGED = Pattern.compile("(?s)(IP changed|port changed|no need to change).*");
 
         public SetAddress {
@@ -27,9 +30,9 @@ sealed interface Command {
     }
 
     /**
-     * Makes a server, in maintenance and with its check off; a {@code backup} stands by while others serve.
+     * Adds a server, in maintenance and with its check off. A {@code backup} server stands by while others serve.
      *
-     * @param options how it is reached and checked
+     * @param options how the server is reached and checked
      */
     record AddServer(
             ServerRef server, InetAddress address, int port, Weight initial, boolean backup, ServerOptions options)
@@ -38,17 +41,17 @@ sealed interface Command {
             requirePort(port);
         }
 
-        /** The same, reached like this, with that weight. */
+        /** Returns this command with the given server options and weight. */
         AddServer reached(ServerOptions by, Weight weight) {
             return new AddServer(server, address, port, weight, backup || by.has("backup"), by.without("backup"));
         }
 
-        /** What stands in haproxy.cfg for the same. */
+        /** Returns the line that declares this server in haproxy.cfg. */
         String configured() {
             return "server " + server.server() + " " + target() + (backup ? " backup" : "");
         }
 
-        /** The address in words, without brackets. */
+        /** Returns the server's address as text, without brackets. */
         String host() {
             return literal(address);
         }
@@ -71,25 +74,27 @@ sealed interface Command {
     /** Pauses the agent-check, which would bring the server up again too. */
     record DisableAgent(ServerRef server) implements Command {}
 
-    /** Marks it down. With its check enabled that lasts until as many checks have passed as it takes to come up. */
+    /** Marks the server down. If its check is enabled, it comes up again after {@code rise} checks have passed. */
     record HealthDown(ServerRef server) implements Command {}
 
     record HealthUp(ServerRef server) implements Command {}
 
-    /** Asks how many sessions its backend's servers have; changes nothing. */
+    /** Asks how many sessions the servers of this server's backend have; changes nothing. */
     record CountSessions(ServerRef server) implements Command {}
 
-    /** Ends the server's sessions: what is established at once, what is still connecting by version. */
+    /**
+     * Ends the server's sessions. Established ones end at once; for those still connecting it depends on the version.
+     */
     record ShutSessions(ServerRef server) implements Command {}
 
-    /** The words of the runtime API. */
+    /** Returns the command as a line of HAProxy's runtime API. */
     default String line() {
         return switch (this) {
             case SetState set -> "set server " + set.server + " state " + set.admin.word();
             case SetWeight set -> "set server " + set.server + " weight " + set.weight;
             case SetFullWeight set -> "set server " + set.server + " weight " + (set.full ? "100%" : "0%");
             case SetAddress set -> "set server " + set.server + " addr " + literal(set.address) + " port " + set.port;
-            // 3.x refuses the word "enabled" here.
+            // HAProxy 3.x refuses the word "enabled" in "add server".
             case AddServer add ->
                 "add server " + add.server + " " + add.target() + " weight " + add.initial
                         + (add.backup ? " backup" : "");
@@ -105,7 +110,7 @@ sealed interface Command {
         };
     }
 
-    /** What HAProxy's text means for this command: an empty one is a success, unless the command is known to talk. */
+    /** Interprets HAProxy's reply. An empty reply means success, except for the commands that answer with a text. */
     default RuntimeReply judge(String text) {
         String bare = text.strip();
         boolean done =
@@ -121,21 +126,23 @@ sealed interface Command {
     }
 
     /**
-     * Whether it must have a connection to itself: on 2.6 the texts of {@code add server} and {@code del server} come
-     * without the blank line that ends every other reply, and the replies behind would be taken for the wrong ones.
+     * Returns true if the command needs its own connection. On HAProxy 2.6 the replies to {@code add server} and
+     * {@code del server} lack the closing blank line, so later replies would be matched to the wrong commands.
      */
     default boolean alone() {
         return this instanceof AddServer || this instanceof DeleteServer;
     }
 
-    /** Whether it sets what reading tells: then having to send it once more means that somebody else changed it. */
+    /**
+     * Returns true if the command sets a state that can be read back. Having to repeat it then reveals outside changes.
+     */
     default boolean setting() {
         return !(this instanceof HealthUp || this instanceof CountSessions || this instanceof ShutSessions);
     }
 
     private static void requirePort(int port) {
         if (port < 1 || port > 65_535) {
-            // HAProxy wraps it silently: port 99999 becomes 34463.
+            // HAProxy silently wraps a port that is too large: 99999 becomes 34463.
             throw new IllegalArgumentException("not a port: " + port + " (1 to 65535)");
         }
     }

@@ -18,15 +18,15 @@ import org.bolabaden.outrider.render.Proxy;
 import org.bolabaden.outrider.render.Renderer;
 
 /**
- * Has HAProxy itself judge its candidates: {@code haproxy -c} over all of them in one run. The user's own templates that
- * have a {@code validate} command are left to that.
+ * Validates the rendered HAProxy files with one run of {@code haproxy -c}. A user's own template that has a
+ * {@code validate} command is left to that command.
  */
 public final class ConfigurationCheck implements OutputCheck {
-    /** Ample: 5,000 servers take 136 ms; a name that is looked up may hang. */
+    /** The time limit of {@code haproxy -c}. 5,000 servers take only 136 ms, but a name lookup may hang. */
     public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
 
     private static final List<Path> USUAL = List.of(Path.of("/usr/sbin"), Path.of("/usr/local/sbin"));
-    // What a registry without services comes to; whoever has a stats socket or other files beside it does listen.
+    // HAProxy says this of a registry without services. It is no fault: a stats socket or another file can listen.
     private static final String NO_LISTENER = "has no error but will not start (no listener)";
 
     private final Commands commands;
@@ -34,11 +34,12 @@ public final class ConfigurationCheck implements OutputCheck {
     private final List<Path> programs;
 
     /**
-     * A check.
+     * Creates the check by {@code haproxy -c}.
      *
-     * @param commands what runs it
-     * @param limit for one run
-     * @param program the HAProxy that judges; empty: that of the {@code PATH}, or of the usual directories of system programs
+     * @param commands runs the program
+     * @param limit the time limit of one run
+     * @param program the HAProxy executable; if empty, it is looked for in the {@code PATH} and the usual system
+     *     directories
      */
     public ConfigurationCheck(Commands commands, Duration limit, Optional<Path> program) {
         this.commands = commands;
@@ -47,7 +48,7 @@ public final class ConfigurationCheck implements OutputCheck {
                 program.map(List::of).orElseGet(() -> searchPath(System.getenv().getOrDefault("PATH", "")));
     }
 
-    /** Whether there is a HAProxy to judge with. */
+    /** Returns true if a HAProxy executable is available to validate files. */
     public boolean possible() {
         return program().isPresent();
     }
@@ -94,19 +95,19 @@ public final class ConfigurationCheck implements OutputCheck {
     }
 
     private List<String> problems(Path program, List<Candidate> candidates) {
-        List<String> words = new ArrayList<>(List.of(program.toString(), "-c"));
+        List<String> command = new ArrayList<>(List.of(program.toString(), "-c"));
         Map<Path, Path> shown = new LinkedHashMap<>();
         for (Candidate candidate : candidates) {
-            words.addAll(List.of("-f", candidate.file().toString()));
+            command.addAll(List.of("-f", candidate.file().toString()));
             shown.put(candidate.file(), candidate.template().output());
         }
         String output =
                 String.join(", ", shown.values().stream().map(Path::toString).toList());
-        return switch (commands.run(words, Map.of(), limit)) {
+        return switch (commands.run(command, Map.of(), limit)) {
             case Commands.Result.Ended ended
             when ended.exit() == 0 || ended.output().contains(NO_LISTENER) -> List.of();
             case Commands.Result.Ended ended -> {
-                // HAProxy repeats the words that it does not like.
+                // HAProxy quotes the words that it rejects, so secrets in its output must be masked.
                 ProgramOutput said = ProgramOutput.about(
                         candidates.stream().map(Candidate::text).collect(Collectors.joining("\n")));
                 yield faults(ended, output, shown).stream().map(said::shown).toList();

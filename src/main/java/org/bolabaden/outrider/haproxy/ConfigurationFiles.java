@@ -14,8 +14,8 @@ import org.bolabaden.outrider.files.DirectoryListing;
 import org.bolabaden.outrider.render.OutputCheck;
 
 /**
- * Finds the running HAProxy's files: where {@code haproxy.config} says; else what its worker was started with ({@code -f}),
- * where it is a process that can be seen from here; else those that we write for it.
+ * Finds the running HAProxy's configuration files. It tries {@code haproxy.config} first, then the {@code -f} arguments
+ * of the worker if that process is visible from here, then the files that we write for HAProxy.
  */
 public final class ConfigurationFiles {
     private final Optional<Path> configured;
@@ -25,20 +25,20 @@ public final class ConfigurationFiles {
     private Instant started = Instant.EPOCH;
 
     /**
-     * What was found.
+     * The configuration that was found.
      *
-     * @param text of all files, in the order in which HAProxy reads them; empty: they are not to be had
-     * @param ours whether the servers in it are written by us
-     * @param changed whether somebody has changed them since the worker read them
+     * @param text the content of all files, in the order in which HAProxy reads them; empty if they cannot be read
+     * @param ours whether Outrider wrote all the files
+     * @param changed whether a user's file was changed after the worker read it
      */
     record Found(String text, boolean ours, boolean changed) {
         static final Found NOTHING = new Found("", false, false);
     }
 
     /**
-     * Looks for files.
+     * Creates the finder of HAProxy's files.
      *
-     * @param configured the file, or the directory of them, that the operator names
+     * @param configured the file or directory that the operator names
      * @param outputs the files that we write for HAProxy
      */
     public ConfigurationFiles(Optional<Path> configured, List<Path> outputs) {
@@ -51,12 +51,12 @@ public final class ConfigurationFiles {
         this.arguments = arguments;
     }
 
-    /** Whether HAProxy's files may come from templates, and not from the user's own hand. */
+    /** Returns true if HAProxy's files may be rendered from templates rather than written by hand. */
     boolean isRendered() {
         return !outputs.isEmpty();
     }
 
-    /** The files of that worker, read anew. */
+    /** Reads the worker's configuration files from disk. */
     Found read(WorkerInfo asked) {
         if (asked.pid() != worker) {
             worker = asked.pid();
@@ -69,7 +69,7 @@ public final class ConfigurationFiles {
                 .orElse(Found.NOTHING);
     }
 
-    /** All of them; empty: one cannot be read, and what it says may matter. */
+    /** Reads all the files, or returns empty if one cannot be read, since its content may matter. */
     private Optional<Found> read(List<Path> named) {
         try {
             StringBuilder text = new StringBuilder();
@@ -80,7 +80,7 @@ public final class ConfigurationFiles {
                 text.append(one).append('\n');
                 if (!OutputCheck.isOurs(one) && !outputs.contains(file)) {
                     ours = false;
-                    // A file that was moved here may be older than its place.
+                    // The change time is used, because a file that was moved here keeps its older modification time.
                     changed |= ((FileTime) Files.getAttribute(file, "unix:ctime"))
                             .toInstant()
                             .isAfter(started);
@@ -92,7 +92,7 @@ public final class ConfigurationFiles {
         }
     }
 
-    /** Of a directory HAProxy reads what ends in {@code .cfg}, by name. */
+    /** Expands each directory as HAProxy does: to its {@code .cfg} files, sorted by name. */
     private static List<Path> files(List<Path> named) throws IOException {
         List<Path> files = new ArrayList<>();
         for (Path path : named) {

@@ -9,8 +9,8 @@ import java.util.Map;
  * The servers that a haproxy.cfg gives one backend. Pure.
  *
  * @param servers in the file's order
- * @param defaults the options that {@code default-server} gives one that is written behind them
- * @param conditional whether some of it stands between {@code .if} and {@code .endif}
+ * @param defaults the options that {@code default-server} gives to a server written after them
+ * @param conditional whether some of these lines stand between {@code .if} and {@code .endif}
  */
 record ConfiguredServers(List<Line> servers, List<String> defaults, boolean conditional) {
     /**
@@ -24,7 +24,7 @@ record ConfiguredServers(List<Line> servers, List<String> defaults, boolean cond
             return ServerOptions.of(words);
         }
 
-        /** The address without its port and without brackets. */
+        /** Returns the server's address without its port and without brackets. */
         String host() {
             String bare = address.replaceFirst("^(ipv4|ipv6|tcp4?|tcp6)@", "");
             int colon = bare.lastIndexOf(':');
@@ -36,7 +36,7 @@ record ConfiguredServers(List<Line> servers, List<String> defaults, boolean cond
     /** Reads the {@code backend} and {@code listen} sections of a configuration, by their name. */
     static Map<String, ConfiguredServers> byBackend(String configuration) {
         Map<String, ConfiguredServers> backends = new HashMap<>();
-        // What default-server says in the defaults sections, by their name, and in the last one.
+        // These hold the default-server options of each named defaults section, and of the latest defaults section.
         Map<String, List<String>> named = new HashMap<>();
         List<String> latest = List.of();
         int conditions = 0;
@@ -97,7 +97,7 @@ record ConfiguredServers(List<Line> servers, List<String> defaults, boolean cond
         return bare.startsWith(".if") ? 1 : bare.startsWith(".endif") ? -1 : 0;
     }
 
-    /** Whether it has a line of its own. */
+    /** Returns true if the file has a line for the server of this name. */
     boolean has(String server) {
         return servers.stream().anyMatch(line -> line.name().equals(server));
     }

@@ -9,21 +9,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The worker that takes new sessions: it counts the sessions of each server, those that are still connecting too. */
+/** The HAProxy worker that takes new sessions. Its counts include the sessions that are still connecting. */
 record CurrentWorker(RuntimeSocket socket) {
     /**
-     * What was found.
+     * The sessions that were found and shut.
      *
-     * @param pid who answered
-     * @param sessions how many each server had; they have been told to end
+     * @param pid the worker that answered
+     * @param sessions how many sessions each server had; HAProxy has been told to end them
      */
     record Found(long pid, Map<ServerRef, Integer> sessions) {}
 
     /**
-     * Shuts all sessions to such servers.
+     * Shuts all sessions to the stale servers of these backends.
      *
-     * @param stale whether a server must have none
-     * @throws IOException when nobody answers
+     * @param stale tells whether a server must have no sessions
+     * @throws IOException if HAProxy does not answer
      */
     Found cut(Set<String> backends, Predicate<ServerRef> stale) throws IOException {
         List<String> questions = new ArrayList<>(List.of("show info"));
@@ -44,8 +44,7 @@ record CurrentWorker(RuntimeSocket socket) {
     }
 
     /**
-     * The sessions of backends that have a frontend's name: asked for by name, HAProxy answers of the frontend, which has no
-     * servers.
+     * Counts the sessions of backends that share a frontend's name. Asked by name, HAProxy reports only the frontend.
      */
     private Map<ServerRef, Integer> hidden(Set<String> backends, Set<ServerRef> seen) throws IOException {
         Set<String> missing = new HashSet<>(backends);

@@ -10,22 +10,25 @@ import org.bolabaden.outrider.registry.HopNames;
 final class DerivedBackends {
     private static final String EDGE = ":edge";
     private static final String LOCAL = ":local";
-    // Chooses among several edges; its servers follow those of the backend of these.
+    // The suffix of the backend that chooses among several edges; its servers follow those of the ":edge" backend.
     private static final String EDGES = ":edges";
 
     private DerivedBackends() {}
 
-    /** The backend with the servers that are reached by a URL, when others are not: they want another Host header. */
+    /**
+     * Returns the name of the backend for a service's servers that are reached by URL while others are not. They need
+     * another Host header.
+     */
     static String edge(String backend) {
         return backend + EDGE;
     }
 
-    /** The backend with the servers on this node alone; they are in the service's own backend too. */
+    /** Returns the name of the backend that has only this node's servers. The service's own backend has them too. */
     static String local(String backend) {
         return backend + LOCAL;
     }
 
-    /** Whether it stands beside another backend, and so for no service of its own. */
+    /** Returns true if the backend is an auxiliary one, and so is not the backend of a service. */
     static boolean isOne(String backend) {
         return backend.equals("outrider:nobody")
                 || HopNames.isOne(backend)

@@ -37,12 +37,12 @@ record DesiredState(List<Pool> pools) {
     }
 
     /**
-     * What one backend of HAProxy shall be.
+     * The desired state of one HAProxy backend.
      *
-     * @param servers that shall be there
-     * @param surplus that shall go
-     * @param exclusive whether one of them may have sessions at the most
-     * @param handWritten whether the user wrote that backend himself, so that HAProxy's own check has the last word
+     * @param servers the servers that must exist
+     * @param surplus the servers that must be removed
+     * @param exclusive whether at most one server may have sessions
+     * @param handWritten whether the user wrote the backend by hand, so that HAProxy's own check has the last word
      */
     record Pool(List<Server> servers, List<ServerRef> surplus, boolean exclusive, boolean handWritten) {
         Pool {
@@ -52,17 +52,17 @@ record DesiredState(List<Pool> pools) {
     }
 
     /**
-     * What one server shall be.
+     * The desired state of one server.
      *
      * @param ref its name in HAProxy
      * @param backend its name in the registry
      * @param admin its administrative state
      * @param weight its weight, when ready
-     * @param address where it shall connect to; empty: not known, so left as it is
-     * @param port where it shall connect to
-     * @param initialWeight what it is added with
+     * @param address the address to connect to; if empty, it is unknown and left as it is
+     * @param port the port to connect to
+     * @param initialWeight the weight with which it is added
      * @param backup whether it is added as {@code backup}
-     * @param caveats what its state does not tell
+     * @param caveats what qualifies its state, such as that it was never checked
      */
     record Server(
             ServerRef ref,
@@ -86,7 +86,7 @@ record DesiredState(List<Pool> pools) {
             return caveats.contains(caveat);
         }
 
-        /** The same with that state and weight, sent to that address. */
+        /** Returns a copy of this server with the given state, weight and address. */
         Server with(Admin state, Weight share, Optional<InetAddress> where) {
             return new Server(ref, backend, state, share, where, port, initialWeight, backup, caveats);
         }
@@ -95,8 +95,8 @@ record DesiredState(List<Pool> pools) {
     /**
      * Translates the plan for this HAProxy.
      *
-     * @param backups tells which of its servers stand by for the others
-     * @param checks what its own checks ask
+     * @param backups tells which of HAProxy's servers stand by for the others
+     * @param checks tells what HAProxy's own checks ask
      */
     static DesiredState of(
             Plan plan, ServerMapping binding, ActualState actual, Predicate<ServerRef> backups, ProxyChecks checks) {
@@ -114,7 +114,7 @@ record DesiredState(List<Pool> pools) {
         return byRef;
     }
 
-    /** Says a plan in the terms of one HAProxy. */
+    /** Translates a plan into the backends and servers of one HAProxy. */
     private record Translation(
             ServerMapping binding,
             ActualState actual,
@@ -124,7 +124,7 @@ record DesiredState(List<Pool> pools) {
             Set<String> present) {
 
         Stream<Pool> pools(Plan plan) {
-            // A service without backends empties no pool: that would be an outage by a slip of the editor.
+            // A service without backends is skipped: emptying its pool would turn a slip in the editor into an outage.
             return plan.services().values().stream()
                     .filter(service -> !service.servers().isEmpty())
                     .flatMap(service -> Stream.ofNullable(
@@ -159,7 +159,7 @@ record DesiredState(List<Pool> pools) {
                     true);
         }
 
-        /** The servers that are there, in the plan's order. */
+        /** Returns the service's servers that exist in HAProxy, in the plan's order. */
         private Map<ServerRef, Found> found(ServicePlan service) {
             Map<ServerRef, Found> found = new LinkedHashMap<>();
             service.servers()
@@ -171,14 +171,14 @@ record DesiredState(List<Pool> pools) {
             return found;
         }
 
-        /** The server as the user's file has it, where that has a say. */
+        /** Adjusts the server's weight and address where the user's haproxy.cfg takes precedence. */
         private static Server asWritten(
                 Server server, @Nullable Found found, UserWrittenBackends written, boolean exclusive) {
             if (found == null) {
                 return server;
             }
-            // To whom the user gave a name in HAProxy and an address in the registry: HAProxy follows the name, and the
-            // address was right when it was written down.
+            // If haproxy.cfg gives the server a host name and the registry an address, HAProxy keeps following the
+            // name: the address may be outdated.
             boolean followed = found.state().fqdn().isPresent()
                     && ServerMatcher.literal(found.plan().backend()).isPresent();
             return server.with(
@@ -187,7 +187,10 @@ record DesiredState(List<Pool> pools) {
                     followed ? Optional.empty() : server.address());
         }
 
-        /** Our templates have HAProxy ask over HTTP where we do, and connect everywhere else. */
+        /**
+         * Returns true if HAProxy's check asks for more than our templates would: HTTP where we use HTTP, else a
+         * connect.
+         */
         private boolean asksMoreThanOurs(ServicePlan service, String backend) {
             return checks.ask(backend)
                     && service.servers().stream()
@@ -202,7 +205,7 @@ record DesiredState(List<Pool> pools) {
                     : new ServerRef(toEdge ? edge : own, backend.id().serverName());
         }
 
-        /** The servers on this node once more, where HAProxy has a backend for them alone. */
+        /** Returns the pool of this node's servers, if HAProxy has a separate backend for them. */
         private Optional<Pool> localPool(ServicePlan service, String companion) {
             List<Server> servers = service.servers().stream()
                     .filter(server -> server.backend().local() && present.contains(companion))

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Tells whether a release ran here until now that put dead servers of a user's own haproxy.cfg into maintenance. This one
- * does not, and takes maintenance there for the operator's; so it has to know once which is which.
+ * Detects an upgrade from a release that put dead servers of a user's own haproxy.cfg into maintenance. This release
+ * treats maintenance there as the operator's, so at its first start it must know that the maintenance is Outrider's.
  */
 public final class EarlierRelease {
     private static final String MARK = "maintenance-is-the-operators";
@@ -14,19 +14,19 @@ public final class EarlierRelease {
 
     private EarlierRelease() {}
 
-    /** Whether its state is here, and our mark is not; to be asked before anything is written there. */
+    /** Returns true if the directory has state but not this release's marker. Call it before writing anything there. */
     public static boolean ranHere(Path stateDirectory) {
         return Files.isDirectory(stateDirectory.resolve(STATE)) && !Files.exists(stateDirectory.resolve(MARK));
     }
 
-    /** Leaves the mark; a directory that refuses it is asked again at the next start. */
+    /** Writes this release's marker file. If that fails, it is tried again at the next start. */
     public static void mark(Path stateDirectory) {
         try {
             if (Files.isDirectory(stateDirectory) && !Files.exists(stateDirectory.resolve(MARK))) {
                 Files.createFile(stateDirectory.resolve(MARK));
             }
         } catch (IOException refused) {
-            // Nothing depends on it but whose maintenance is whose at the next start.
+            // The marker only decides whether maintenance found at the next start counts as the operator's.
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads from {@code /proc} which files a HAProxy was started with. One in another container cannot be seen so. */
+/** Reads from {@code /proc} which files HAProxy was started with. This fails for a HAProxy in another container. */
 final class HaproxyArguments {
     private static final Set<String> WITH_ARGUMENT = Set.of("-C", "-n", "-N", "-m", "-L", "-p", "-x", "-S");
 
@@ -18,14 +18,14 @@ final class HaproxyArguments {
         this.processes = processes;
     }
 
-    /** The files and directories of the worker with that process id; none: it is not to be seen from here. */
+    /** Returns the worker's configuration files and directories, or an empty list if the process is not visible. */
     List<Path> files(long worker) {
         Path own = processes.resolve(Long.toString(worker));
         List<String> written = written(own);
         if (written.isEmpty()) {
             return List.of();
         }
-        // A worker may live in an empty root; its master, which was started with the same words, does not.
+        // A worker may run in an empty chroot; its master, which has the same arguments, does not.
         Path looking =
                 master(own).filter(master -> written(master).equals(written)).orElse(own);
         return written.stream().map(file -> seen(looking, file)).toList();
@@ -50,7 +50,7 @@ final class HaproxyArguments {
         }
     }
 
-    /** What stands behind {@code -f} and {@code --}. */
+    /** Returns the process's arguments after {@code -f} and {@code --}. */
     private static List<String> written(Path process) {
         String[] words;
         try {
@@ -67,7 +67,7 @@ final class HaproxyArguments {
                 break;
             }
             if (words[i].equals("-f")) {
-                // More than one may follow.
+                // Several files may follow one -f.
                 while (i + 1 < words.length && !words[i + 1].startsWith("-") && !words[i + 1].isEmpty()) {
                     files.add(words[++i]);
                 }

@@ -10,10 +10,11 @@ import org.bolabaden.outrider.render.PreviousOutput;
 import org.bolabaden.outrider.render.TemplateModel;
 
 /**
- * All that is particular to HAProxy's files: who judges them, one after the other, and what they take over.
+ * Combines the checks of HAProxy's files, and completes the template model with what these files take over.
  *
- * @param judges the first that has something to say is the last: what is no configuration is not worth binding
- * @param surroundings what our templates take from where they are rendered
+ * @param judges the checks, in order. The first that finds a problem ends the run, since an invalid file is not worth a
+ *     trial bind.
+ * @param surroundings supplies what our templates take from the machine and from the previous file
  */
 public record HaproxyCheck(List<OutputCheck> judges, RenderingContext surroundings)
         implements OutputCheck, CauseSource {

@@ -8,22 +8,22 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.observe.ProgramOutput;
 
-/** What HAProxy logs about a configuration, as lines for people. Pure. */
+/** Turns HAProxy's log about a configuration into error lines for operators. Pure. */
 final class HaproxyLog {
     private static final int MOST_FAULTS = 10;
     private static final int LONGEST_FAULT = 500;
     private static final Pattern ALERT = Pattern.compile("\\[ALERT]\\s*(?:\\([0-9]+\\)\\s*)?: (?:config : )?(.*)");
     private static final Pattern PLACE = Pattern.compile("(?:[Pp]arsing )?\\[([^\\]]+):([0-9]+)]\\s?:? (.*)");
-    // They only say that something was said before.
+    // These lines of HAProxy only summarise earlier errors, and are dropped.
     private static final Pattern ECHO =
             Pattern.compile("(?:Error\\(s\\) found in configuration file.*|Fatal errors found in configuration\\.?)");
 
     private HaproxyLog() {}
 
     /**
-     * The faults, one line each, at most ten.
+     * Returns up to ten errors from HAProxy's log, one line each.
      *
-     * @param paths by which name a file that HAProxy names shall be shown
+     * @param paths maps each file that HAProxy names to the path that is shown instead
      */
     static List<String> faults(List<String> log, Map<Path, Path> paths) {
         return log.stream()

@@ -13,8 +13,10 @@ import java.util.function.LongConsumer;
 import org.bolabaden.outrider.render.Reload;
 
 /**
- * What the applier does, for Prometheus: {@code outrider_haproxy_up}, {@code outrider_haproxy_commands_total{result}},
- * {@code outrider_haproxy_drift_total}, {@code outrider_haproxy_suspicions_total{signal}}, {@code outrider_haproxy_reloads_total{result}} and the histogram {@code outrider_apply_seconds} (from verdict to proven).
+ * The applier's metrics for Prometheus: {@code outrider_haproxy_up}, {@code outrider_haproxy_commands_total{result}},
+ * {@code outrider_haproxy_drift_total}, {@code outrider_haproxy_suspicions_total{signal}},
+ * {@code outrider_haproxy_reloads_total{result}} and the histogram {@code outrider_apply_seconds} (from verdict to
+ * proven).
  */
 public final class HaproxyMetrics implements ApplierListener {
     private final AtomicBoolean up = new AtomicBoolean();
@@ -28,9 +30,9 @@ public final class HaproxyMetrics implements ApplierListener {
     private final Map<PassiveCheckSignal, Counter> suspicions = new EnumMap<>(PassiveCheckSignal.class);
 
     /**
-     * Registers the meters, but for {@code outrider_haproxy_up}.
+     * Registers all meters except {@code outrider_haproxy_up}.
      *
-     * @param proven takes the number of each plan that HAProxy was read to follow; must be quick
+     * @param proven receives the number of each plan that HAProxy is proven to follow; must be quick
      */
     public HaproxyMetrics(MeterRegistry registry, LongConsumer proven) {
         this.proven = proven;
@@ -61,7 +63,7 @@ public final class HaproxyMetrics implements ApplierListener {
                 .register(registry);
     }
 
-    /** Registers {@code outrider_haproxy_up}: where no HAProxy is driven, a 0 would be an alarm about nothing. */
+    /** Registers {@code outrider_haproxy_up}. It is separate because a 0 would be a false alarm without a HAProxy. */
     public void driven(MeterRegistry registry) {
         Gauge.builder("outrider.haproxy.up", up, flag -> flag.get() ? 1 : 0)
                 .description("1 while HAProxy answers on its runtime socket.")
@@ -72,7 +74,7 @@ public final class HaproxyMetrics implements ApplierListener {
         return Counter.builder(name).description(description).tags(tags).register(registry);
     }
 
-    /** Counts a reload; one that was not needed is none. */
+    /** Counts a reload as a success or failure. A reload that was skipped or cut short is not counted. */
     public void reloaded(Reload.Outcome outcome) {
         switch (outcome) {
             case Reload.Outcome.Live live when live.doubt().isPresent() -> notReloaded.increment();
@@ -83,7 +85,7 @@ public final class HaproxyMetrics implements ApplierListener {
         }
     }
 
-    /** Counts a sign that had a backend checked. */
+    /** Counts a sign in HAProxy's counters that triggered a check of a backend. */
     public void suspected(PassiveCheckSignal signal) {
         Objects.requireNonNull(suspicions.get(signal)).increment();
     }

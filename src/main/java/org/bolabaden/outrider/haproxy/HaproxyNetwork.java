@@ -8,24 +8,24 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * Whether HAProxy lives in our network, so that what is bound here tells of what it can bind.
+ * Tells whether HAProxy shares our network namespace, so that a trial bind here shows what HAProxy can bind.
  *
- * @param worker the process id of HAProxy's worker; empty while it is not known: then it is taken to be at home here
+ * @param worker the process id of HAProxy's worker; while it is unknown, HAProxy is assumed to share our network
  */
 record HaproxyNetwork(Supplier<OptionalLong> worker) {
     private static final Path PROCESSES = Path.of("/proc");
 
-    /** The kernel's tables of its network; empty: they cannot be seen from here. */
+    /** Returns the {@code /proc} directory of HAProxy's network tables, or empty if it is not visible from here. */
     Optional<Path> tables() {
         OptionalLong pid = worker.get();
         Path process = PROCESSES.resolve(pid.isPresent() ? Long.toString(pid.getAsLong()) : "self");
-        // Who may not compare the networks may still look into that one.
+        // A process that may not compare the namespaces may still read the worker's network tables.
         return pid.isEmpty() || isHaproxy(process) ? Optional.of(process.resolve("net")) : Optional.empty();
     }
 
     private static boolean isHaproxy(Path process) {
         try {
-            // The number may be another process's here, when HAProxy's container has process ids of its own.
+            // If HAProxy's container has its own process ids, the same number may be another process here.
             return Files.readString(process.resolve("comm")).startsWith("haproxy");
         } catch (IOException gone) {
             return false;
@@ -43,7 +43,7 @@ record HaproxyNetwork(Supplier<OptionalLong> worker) {
                     && Files.readSymbolicLink(theirs.resolve("ns/net"))
                             .equals(Files.readSymbolicLink(PROCESSES.resolve("self/ns/net")));
         } catch (IOException notOurs) {
-            // In another process namespace, or another user's: it may well have a network of its own.
+            // HAProxy runs in another process namespace or as another user, so it may well have its own network.
             return false;
         }
     }

@@ -15,21 +15,22 @@ import org.bolabaden.outrider.registry.NodeSettings.Template;
 import org.bolabaden.outrider.render.Reload;
 
 /**
- * Reloads HAProxy as a transaction: through its master socket, else by the template's command; a new worker must answer,
- * and must be read to be as the plan wants it, before it is called live.
+ * Reloads HAProxy through its master socket, or else by the template's command. A reload counts as live only when a new
+ * worker answers and is proven to match the plan.
  *
- * <p>One reload at a time; others wait for it.
+ * <p>One reload runs at a time; other callers wait for it.
  */
 public final class HaproxyReload implements Reload {
-    /** HAProxy alone tries for 2 s to bind what it cannot. */
+    /** The time limit of a reload. HAProxy alone spends 2 s on retrying an address that it cannot bind. */
     public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(15);
 
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
-    // A command that ends badly may have reloaded all the same; HAProxy tries for 2 s to bind before it gives up.
+    // The wait for a new worker after a failed command, which may still have reloaded. HAProxy retries a bind for 2 s.
     private static final Duration AFTER_COMPLAINT = Duration.ofMillis(2_500);
-    // For a command that made no worker the last time: a no-op would hold up all outputs for the whole limit each time.
+    // The shorter wait after a command that started no worker last time; else it would hold up all outputs for the
+    // whole limit each time.
     private static final Duration AFTER_NO_WORKER = Duration.ofSeconds(5);
-    // A connection that was waiting at the old worker's socket may still be answered by it.
+    // HAProxy is asked several times, because the old worker may still answer a connection that was already waiting.
     private static final int LOOKS = 5;
     private static final long LOOK_NANOS = 50_000_000;
 
@@ -46,14 +47,14 @@ public final class HaproxyReload implements Reload {
     private SortedSet<String> lastDefined = Collections.emptySortedSet();
 
     /**
-     * A way to reload.
+     * Creates the reloader of HAProxy.
      *
-     * @param runtime the worker's runtime API; empty: the master alone tells of a new worker
-     * @param master the master's; empty: templates' commands reload
-     * @param applier what re-asserts the runtime state; empty: nothing does
-     * @param commands what runs templates' commands; once closed, no reload is waited for
-     * @param listener is told each outcome, on the thread that reloads
-     * @param limit for the whole of it, a command's own 30 s apart
+     * @param runtime the worker's runtime API; if empty, only the master tells of a new worker
+     * @param master the master socket; if empty, the templates' commands reload
+     * @param applier restores the runtime state on the new worker, if present
+     * @param commands runs the templates' commands; once it is closed, no reload is waited for
+     * @param listener receives each outcome, on the thread that reloads
+     * @param limit the time limit of the whole reload, apart from a command's own 30 s
      */
     public HaproxyReload(
             Optional<RuntimeSocket> runtime,
@@ -65,7 +66,7 @@ public final class HaproxyReload implements Reload {
         this(runtime, master, applier, commands, listener, limit, Ticker.SYSTEM);
     }
 
-    /** A way to reload in whose time the world goes by those ticks. */
+    /** Creates a reloader that takes its time from the given ticker, for simulations. */
     HaproxyReload(
             Optional<RuntimeSocket> runtime,
             Optional<MasterSocket> master,
@@ -121,40 +122,40 @@ public final class HaproxyReload implements Reload {
     private long throughMaster(ReloadVerifier newWorker) throws ReloadFailedException {
         OptionalLong pid = newWorker.await(ticks.nanos() + limit.toNanos());
         return pid.orElseThrow(() -> new ReloadFailedException(
-                "no new worker of HAProxy came up within " + words(limit) + "; its log says why"));
+                "no new worker of HAProxy came up within " + seconds(limit) + "; its log says why"));
     }
 
-    /** Whatever the command says of itself: what counts is whether there is a new worker. */
-    private Outcome byCommand(List<String> words, ReloadVerifier newWorker, long from) throws ReloadFailedException {
-        Optional<String> complaint = complaint(words);
+    /** Reloads by the template's command. A new worker proves success, whatever the command's exit status is. */
+    private Outcome byCommand(List<String> command, ReloadVerifier newWorker, long from) throws ReloadFailedException {
+        Optional<String> failure = runCommand(command);
         if (!newWorker.visible()) {
-            if (complaint.isPresent()) {
-                throw new ReloadFailedException(complaint.get());
+            if (failure.isPresent()) {
+                throw new ReloadFailedException(failure.get());
             }
             return new Outcome.Live(Duration.ofNanos(ticks.nanos() - from));
         }
-        Duration patience = patience(words, complaint);
+        Duration patience = patience(command, failure);
         OptionalLong pid = newWorker.await(ticks.nanos() + patience.toNanos());
         if (pid.isEmpty()) {
-            ineffective = complaint.isEmpty() ? words : ineffective;
-            throw new ReloadFailedException(complaint.orElseGet(() -> name(words)
-                    + " ended with 0, but HAProxy got no new worker within " + words(patience)
+            ineffective = failure.isEmpty() ? command : ineffective;
+            throw new ReloadFailedException(failure.orElseGet(() -> name(command)
+                    + " ended with 0, but HAProxy got no new worker within " + seconds(patience)
                     + ": the command does not reload the HAProxy of haproxy.socket, or HAProxy refused the file and its"
                     + " log says why"));
         }
         ineffective = List.of();
-        return live(newWorker, from, pid.getAsLong(), complaint.map(text -> "HAProxy has reloaded, but " + text));
+        return live(newWorker, from, pid.getAsLong(), failure.map(text -> "HAProxy has reloaded, but " + text));
     }
 
-    private Duration patience(List<String> words, Optional<String> complaint) {
+    private Duration patience(List<String> command, Optional<String> failure) {
         Duration longest =
-                complaint.isPresent() ? AFTER_COMPLAINT : ineffective.equals(words) ? AFTER_NO_WORKER : limit;
+                failure.isPresent() ? AFTER_COMPLAINT : ineffective.equals(command) ? AFTER_NO_WORKER : limit;
         return longest.compareTo(limit) < 0 ? longest : limit;
     }
 
-    private Outcome live(ReloadVerifier newWorker, long from, long pid, Optional<String> complaint) {
+    private Outcome live(ReloadVerifier newWorker, long from, long pid, Optional<String> failure) {
         Optional<String> unproven = newWorker.prove(pid, applier, ticks.nanos() + limit.toNanos());
-        return new Outcome.Live(Duration.ofNanos(ticks.nanos() - from), unproven.or(() -> complaint));
+        return new Outcome.Live(Duration.ofNanos(ticks.nanos() - from), unproven.or(() -> failure));
     }
 
     @Override
@@ -169,9 +170,10 @@ public final class HaproxyReload implements Reload {
     }
 
     /**
-     * Reloads once a HAProxy that was starting while the file was replaced: it had read the old file, and did not answer yet.
+     * Reloads once if HAProxy was starting while the file was replaced: it had read the old file, but did not answer
+     * yet.
      *
-     * @return whether it was reloaded
+     * @return true if HAProxy was reloaded
      */
     private synchronized boolean catchUp() {
         return writtenWhileAway
@@ -180,7 +182,7 @@ public final class HaproxyReload implements Reload {
                 .isPresent();
     }
 
-    /** What is still missing after several looks. */
+    /** Returns the defined frontends and backends that HAProxy still lacks after it was asked several times. */
     private List<String> lasting(SortedSet<String> defined) {
         List<String> missing = List.of();
         for (int look = 0; look < LOOKS; look++) {
@@ -193,7 +195,9 @@ public final class HaproxyReload implements Reload {
         return missing;
     }
 
-    /** Asked in every round, nearly always of the same text. */
+    /**
+     * Returns the proxies that the text defines. The result is cached, since nearly every round passes the same text.
+     */
     private synchronized SortedSet<String> defined(String text) {
         if (!text.equals(lastText)) {
             lastDefined = ProxyNames.defined(text);
@@ -204,12 +208,12 @@ public final class HaproxyReload implements Reload {
 
     private static List<String> missing(SortedSet<String> defined, RuntimeSocket runtime) {
         try {
-            // Type 3: frontends (1) and backends (2).
+            // In "show stat", type 3 selects frontends (1) and backends (2).
             Set<String> running =
                     ProxyNames.running(runtime.ask("show stat -1 3 -1").getFirst());
             return defined.stream().filter(name -> !running.contains(name)).toList();
-        } catch (IOException nobody) {
-            // It reads the file when it starts; that it does not answer is for the applier to tell.
+        } catch (IOException notRunning) {
+            // HAProxy reads the file when it starts. The applier reports that it does not answer.
             return List.of();
         }
     }
@@ -223,18 +227,19 @@ public final class HaproxyReload implements Reload {
                         + (faults.isEmpty() ? "its log says why" : String.join("; ", faults)));
             }
         } catch (IOException cutShort) {
-            // 2.6 may close before it answers, since its master starts itself anew: whether it did, the workers tell.
+            // HAProxy 2.6 may close before it answers, since its master restarts itself. The workers show whether it
+            // reloaded.
         }
     }
 
-    private Optional<String> complaint(List<String> words) throws ReloadFailedException {
-        String name = name(words);
-        return switch (commands.run(words, Map.of(), COMMAND_LIMIT)) {
+    private Optional<String> runCommand(List<String> command) throws ReloadFailedException {
+        String name = name(command);
+        return switch (commands.run(command, Map.of(), COMMAND_LIMIT)) {
             case Commands.Result.Ended ended when ended.exit() == 0 -> Optional.empty();
             case Commands.Result.Ended ended ->
                 Optional.of(name + " ended with " + ended.exit() + ": " + ended.lastLine());
             case Commands.Result.TimedOut timedOut ->
-                Optional.of(name + " did not end within " + words(timedOut.limit()) + " and was killed");
+                Optional.of(name + " did not end within " + seconds(timedOut.limit()) + " and was killed");
             case Commands.Result.NotStarted not ->
                 throw new ReloadFailedException(name + " does not start: " + not.reason());
             case Commands.Result.Stopped stopped ->
@@ -242,11 +247,11 @@ public final class HaproxyReload implements Reload {
         };
     }
 
-    private static String name(List<String> words) {
-        return "the reload command '" + String.join(" ", words) + "'";
+    private static String name(List<String> command) {
+        return "the reload command '" + String.join(" ", command) + "'";
     }
 
-    private static String words(Duration time) {
+    private static String seconds(Duration time) {
         return time.toMillis() / 1e3 + " s";
     }
 }

@@ -23,16 +23,16 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.Stage;
 import org.bolabaden.outrider.render.Proxy;
 
-/** What drives one running HAProxy: the applier of plans, the cutter of sessions, and the watch of its counters. */
+/** The stage that drives one running HAProxy: it applies plans, cuts sessions, and watches HAProxy's counters. */
 public final class HaproxyStage implements Stage {
-    private final SessionShutdown cutter;
+    private final SessionShutdown sessionShutdown;
     private final RuntimeApplier applier;
-    private final PassiveChecks traffic;
+    private final PassiveChecks passiveChecks;
     private final SessionCount sessions;
-    // No other proxy is given files.
-    private final boolean alone;
+    // True if HAProxy is the only proxy for which files are rendered.
+    private final boolean onlyProxy;
 
-    /** Who wants to know what happens in HAProxy; each is called on a thread of the stage, and must be quick. */
+    /** The listeners to what happens in HAProxy. Each is called on a thread of the stage, and must be quick. */
     public record Listeners(
             ApplierListener applier,
             SwitchListener switches,
@@ -43,12 +43,13 @@ public final class HaproxyStage implements Stage {
         List<NodeSettings.Template> ours = settings.templates().stream()
                 .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
                 .toList();
-        alone = ours.size() == settings.templates().size();
+        onlyProxy = ours.size() == settings.templates().size();
         Optional<MasterSocket> master = settings.haproxy()
                 .masterSocket()
                 .map(address -> new MasterSocket(address, RuntimeSocket.DEFAULT_DEADLINE));
         RuntimeSocket runtime = new RuntimeSocket(socket);
-        cutter = new SessionShutdown(runtime, master, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
+        sessionShutdown =
+                new SessionShutdown(runtime, master, events, listeners.switches(), Clock.systemUTC(), Ticker.SYSTEM);
         applier = new RuntimeApplier(
                 runtime,
                 new ConfigurationFiles(
@@ -57,38 +58,41 @@ public final class HaproxyStage implements Stage {
                 events,
                 listeners.applier(),
                 listeners.meeting(),
-                cutter,
+                sessionShutdown,
                 Ticker.SYSTEM);
-        traffic = new PassiveChecks(runtime, applier, listeners.suspicions(), events);
+        passiveChecks = new PassiveChecks(runtime, applier, listeners.suspicions(), events);
         sessions = new SessionCount(runtime, master, applier);
     }
 
-    /** The stage; empty: no socket is configured. {@link #start()} begins the work. */
+    /** Creates the stage, or returns empty if no HAProxy socket is configured. {@link #start()} begins the work. */
     public static Optional<HaproxyStage> of(NodeSettings settings, EventSink events, Listeners listeners) {
         return settings.haproxy().socket().map(socket -> new HaproxyStage(socket, settings, events, listeners));
     }
 
-    /** Has a backend checked at once when users' requests meet errors there; begins later and ends sooner than the rest. */
+    /**
+     * Returns the stage that has a backend checked at once when clients' requests to it fail. It starts later and stops
+     * sooner than the rest.
+     */
     public Stage passiveChecks() {
-        return traffic;
+        return passiveChecks;
     }
 
-    /** What carries plans out, and proves reloads. */
+    /** Returns the applier, which carries plans out and proves reloads. */
     public RuntimeApplier applier() {
         return applier;
     }
 
-    /** What HAProxy was when last read; empty: it does not answer. */
+    /** Returns HAProxy's state as last read, or empty if it does not answer. */
     public Optional<ActualState> actual() {
         return applier.actual();
     }
 
-    /** Whether it was asked, and does not answer. */
+    /** Returns true if HAProxy was asked and does not answer. */
     public boolean isSilent() {
         return applier.isSilent();
     }
 
-    /** What its worker has counted of those services, as far as it has them. */
+    /** Returns the traffic that HAProxy's worker has counted for those of the services that it knows. */
     public Map<String, Traffic> traffic(Set<ServiceName> services) {
         Map<String, Traffic> all = new HashMap<>();
         applier.statistics()
@@ -97,26 +101,26 @@ public final class HaproxyStage implements Stage {
         return all;
     }
 
-    /** What became of each backend's HTTP requests, at the last reading; empty: HAProxy did not answer. */
+    /** Returns each backend's HTTP response counts at the last reading; empty if HAProxy did not answer. */
     public Optional<Map<BackendId, ResponseCounts>> responses() {
-        return traffic.responses();
+        return passiveChecks.responses();
     }
 
-    /** Who gets new sessions from it. */
+    /** Returns which backends get new sessions from HAProxy. */
     public Proxies proxies() {
-        return applier.proxies(alone);
+        return applier.proxies(onlyProxy);
     }
 
     /**
-     * What the server of each of these has to do at this moment.
+     * Asks HAProxy for each backend's open sessions, and whether it gets new ones.
      *
-     * @throws IOException when HAProxy does not answer
+     * @throws IOException if HAProxy does not answer
      */
     public Map<BackendId, SessionCount.Busy> busy(Set<BackendId> backends) throws IOException {
         return sessions.read(backends);
     }
 
-    /** What HAProxy counts of the traffic of that plan's services. */
+    /** Returns the source of HAProxy's traffic metrics for the plan's services. */
     public MetricsWriter.Source series(Supplier<Plan> plan) {
         return new TrafficMetrics(applier::statistics, plan, System::nanoTime);
     }
@@ -124,12 +128,12 @@ public final class HaproxyStage implements Stage {
     @Override
     public void close() {
         applier.close();
-        cutter.close();
+        sessionShutdown.close();
     }
 
     @Override
     public List<Worker> workers() {
-        return Stream.of(cutter, applier)
+        return Stream.of(sessionShutdown, applier)
                 .flatMap(stage -> stage.workers().stream())
                 .toList();
     }

@@ -9,14 +9,13 @@ import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * HAProxy's counters as one worker told them, and whose they are. Pure.
+ * HAProxy's counters from one reading, with the services and backends that they belong to. Pure.
  *
- * @param state what was read
- * @param binding whose backends and servers these are
- * @param readAt when, by the nano clock
+ * @param binding maps the registry's services and backends to HAProxy's names
+ * @param readAt the {@link System#nanoTime()} of the reading
  */
 record HaproxyStats(ActualState state, ServerMapping binding, long readAt) {
-    /** What the service's backend and its companions have counted together; empty: it has none in HAProxy. */
+    /** Returns the totals of the service's HAProxy backend and its derived backends; empty if HAProxy has none. */
     Optional<TrafficTotals> of(ServiceName service) {
         String own = binding.backends().get(service);
         return own == null
@@ -26,8 +25,8 @@ record HaproxyStats(ActualState state, ServerMapping binding, long readAt) {
     }
 
     /**
-     * What the backend's servers have counted together: its own, and for a local one that of the companion that peers
-     * ask; empty: HAProxy has none, or had none at the last reading.
+     * Returns the totals of a backend's server, plus its server in the {@code :local} backend that peers use. Empty if
+     * HAProxy had neither at the last reading.
      */
     Optional<TrafficTotals> of(Backend backend) {
         List<ServerRef> servers = new ArrayList<>(2);

@@ -14,14 +14,14 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.ServiceName;
 
-/** What an operator is told of the plan and HAProxy: each thing once, until it has changed. */
+/** Warns the operator where HAProxy differs from the plan: of a missing backend once, and of each drift. */
 final class HaproxyWarnings {
-    // A reload with an old file drifts everything at once; the log shall name some and count the rest.
+    // A reload with an old file changes all settings at once, so the log names this many and counts the rest.
     private static final int NAMED_DRIFTS = 20;
 
     private final EventSink events;
-    private final Map<ServiceName, Long> homeless = new HashMap<>();
-    private final Set<ServiceName> toldHomeless = new HashSet<>();
+    private final Map<ServiceName, Long> missingSince = new HashMap<>();
+    private final Set<ServiceName> reportedMissing = new HashSet<>();
 
     HaproxyWarnings(EventSink events) {
         this.events = events;
@@ -33,17 +33,17 @@ final class HaproxyWarnings {
      * @param delivered the number of the last plan whose files are written and live, or cannot be: a backend that is
      *     missing before may be about to come with them
      */
-    void observe(Plan plan, ServerMapping binding, long delivered) {
-        homeless.keySet().retainAll(plan.services().keySet());
-        toldHomeless.retainAll(homeless.keySet());
+    void observe(Plan plan, ServerMapping mapping, long delivered) {
+        missingSince.keySet().retainAll(plan.services().keySet());
+        reportedMissing.retainAll(missingSince.keySet());
         for (ServicePlan service : plan.services().values()) {
             ServiceName name = service.service().name();
-            if (binding.backends().containsKey(name)) {
-                homeless.remove(name);
-                toldHomeless.remove(name);
+            if (mapping.backends().containsKey(name)) {
+                missingSince.remove(name);
+                reportedMissing.remove(name);
             } else if (service.service().section() == Section.TCP
-                    && homeless.computeIfAbsent(name, first -> plan.sequence()) <= delivered
-                    && toldHomeless.add(name)) {
+                    && missingSince.computeIfAbsent(name, first -> plan.sequence()) <= delivered
+                    && reportedMissing.add(name)) {
                 events.emit(Event.warn("haproxy_backend_missing")
                         .service(name)
                         .reason("HAProxy has no backend for the tcp service " + name + "; one named so, or be_" + name
@@ -66,7 +66,7 @@ final class HaproxyWarnings {
         }
     }
 
-    /** The event with what was found, and what it shall be. */
+    /** Adds to the event the value that was found in HAProxy and the value that is planned. */
     private static Event changed(Event event, Command command, Optional<ServerState> found) {
         String admin = found.map(now -> now.admin().word()).orElse("");
         String weight = "weight " + found.map(ServerState::weight).orElse(0);

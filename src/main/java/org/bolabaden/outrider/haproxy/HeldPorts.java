@@ -15,16 +15,16 @@ import org.bolabaden.outrider.render.ServiceModel;
 import org.bolabaden.outrider.render.TemplateModel;
 
 /**
- * Leaves the ports of tcp services out that another program of this machine holds, so that one service that cannot be served
- * keeps no other from being served. Each is tried again with every rendering. Not for several threads.
+ * Leaves out the ports of tcp services that another program on this machine holds, so that one blocked service does not
+ * keep the others from being served. Each port is tried again at every rendering. Not thread-safe.
  */
 final class HeldPorts {
     private static final String TEMPLATE = "builtin:haproxy-tcp";
 
     private final HaproxyNetwork network;
     private final EventSink events;
-    // The ports that are held, by their services.
-    private volatile Map<String, Integer> told = Map.of();
+    // The ports that other programs hold, by service.
+    private volatile Map<String, Integer> heldPorts = Map.of();
 
     HeldPorts(HaproxyNetwork network, EventSink events) {
         this.network = network;
@@ -35,30 +35,34 @@ final class HeldPorts {
         if (!earlier.input().equals(TEMPLATE) || !network.isOurs()) {
             return model;
         }
-        Set<BindAddress> haproxys = Set.copyOf(BindAddress.parse(earlier.file().orElse("")));
+        Set<BindAddress> haproxyBinds =
+                Set.copyOf(BindAddress.parse(earlier.file().orElse("")));
         Map<String, String> held = new TreeMap<>();
         for (ServiceModel service : model.tcp()) {
-            if (service.notBound().isEmpty() && isHeld(service, model.haproxy(), haproxys)) {
+            if (service.notBound().isEmpty() && isHeld(service, model.haproxy(), haproxyBinds)) {
                 held.put(service.name(), "another program holds it");
             }
         }
         tell(model, held);
         TemplateModel bound = held.isEmpty() ? model : TemplateModel.notBinding(model, held);
-        return canBindHop(model, haproxys) ? bound : TemplateModel.withoutHop(bound);
+        return canBindHop(model, haproxyBinds) ? bound : TemplateModel.withoutHop(bound);
     }
 
-    /** Discovery finds the listener missing, says so, and stays with the hop by headers. */
-    private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxys) {
+    /**
+     * Returns true if the PROXY hop's port can be bound. If not, discovery reports the missing listener and keeps using
+     * the hop by headers.
+     */
+    private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxyBinds) {
         return model.hop().bind().isEmpty()
                 || BindAddress.parse("bind " + model.hop().bind()).stream()
-                        .allMatch(bind ->
-                                haproxys.contains(bind) || BindCheck.fault(bind).isEmpty());
+                        .allMatch(bind -> haproxyBinds.contains(bind)
+                                || BindCheck.fault(bind).isEmpty());
     }
 
-    private static boolean isHeld(ServiceModel service, HaproxyModel haproxy, Set<BindAddress> haproxys) {
+    private static boolean isHeld(ServiceModel service, HaproxyModel haproxy, Set<BindAddress> haproxyBinds) {
         return haproxy.tcpBinds(service.port()).stream()
                 .flatMap(bind -> BindAddress.parse("bind " + bind).stream())
-                .filter(bind -> !haproxys.contains(bind))
+                .filter(bind -> !haproxyBinds.contains(bind))
                 .map(BindCheck::fault)
                 .flatMap(Optional::stream)
                 .anyMatch(fault -> fault.startsWith(BindCheck.HELD));
@@ -70,14 +74,14 @@ final class HeldPorts {
                 .filter(service -> held.containsKey(service.name()))
                 .forEach(service -> ports.put(service.name(), service.port()));
         ports.forEach((service, port) -> {
-            if (!told.containsKey(service)) {
+            if (!heldPorts.containsKey(service)) {
                 events.emit(Event.warn("port_not_bound")
                         .service(service)
                         .reason(why(port)
                                 + "; stop that, or give the service another port; the other services are served"));
             }
         });
-        told = ports;
+        heldPorts = ports;
     }
 
     private static String why(int port) {
@@ -86,7 +90,7 @@ final class HeldPorts {
 
     /** A cause for each service that the last rendering left out. Any thread may ask. */
     List<Cause> causes(Instant now) {
-        return told.entrySet().stream()
+        return heldPorts.entrySet().stream()
                 .map(held -> Cause.ofService(
                         "held_port",
                         held.getKey(),

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * The plan for the pools of the PROXY hop. Each has a server for every other node, named after that node, so that containers come and go
- * without a reload, and no server is added or deleted at run time. Pure.
+ * The plan for the pools of the PROXY hop. Each has a server for every other node, named after that node, so that
+ * containers come and go without a reload, and no server is added or deleted at run time. Pure.
  */
 final class HopBackends {
     private HopBackends() {}
@@ -29,12 +29,12 @@ final class HopBackends {
         return pooled(service).map(leg -> HopNames.ofPool(service.name(), leg.scheme()));
     }
 
-    /** The server of an owner in that pool. */
+    /** Returns the pool's server for the node that owns the backend. */
     static ServerRef server(String pool, Backend owner) {
         return new ServerRef(pool, owner.node().value());
     }
 
-    /** What the pools shall be, as far as HAProxy has them already. */
+    /** Returns the desired state of the hop's pools, for the servers that HAProxy already has. */
     static Stream<DesiredState.Pool> pools(Plan plan, ActualState actual) {
         List<Forwarding.Target> targets =
                 plan.forwarding().listener().map(Forwarding.Listener::targets).orElse(List.of());

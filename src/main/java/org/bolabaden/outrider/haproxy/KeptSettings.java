@@ -15,18 +15,19 @@ import org.bolabaden.outrider.render.OutputCheck;
 import org.bolabaden.outrider.render.PreviousOutput;
 
 /**
- * What of a user's haproxy.cfg lives on when a rendering replaces it: {@code global} (under which user the workers run,
- * TLS, logs, limits), {@code defaults} and all else that serves nobody by itself. It stands between two marks in our own
- * file, which is where the next rendering takes it from, word for word, and where the user changes it. Pure.
+ * Keeps the settings of a user's haproxy.cfg when a rendering replaces the file: {@code global} (the workers' user,
+ * TLS, logs, limits), {@code defaults}, and every other section that serves no clients by itself. They stand between
+ * two marker lines in our file. The user edits them there, and the next rendering copies them word for word. Pure.
  */
 final class KeptSettings {
     static final String BEGIN = "# Yours: Outrider keeps these lines as they are; change them here.";
     static final String END = "# End of yours.";
 
-    // With the mark first it is searched for as a text; with the look behind first, that is tried at every character.
+    // The pattern starts with the marker, so it is searched as plain text; a leading lookbehind would be tried at every
+    // character.
     private static final Pattern BLOCK = Pattern.compile(Pattern.quote(BEGIN) + "(?<![^\\n]" + Pattern.quote(BEGIN)
             + ")\\n((?s:.*?))(?<=\\n)" + Pattern.quote(END) + "(?=\\n|$)");
-    // What answers visitors is no setting: a file with that is held.
+    // These sections serve clients and are not kept as settings; a file that has them is held instead of replaced.
     private static final Set<String> SERVING = Set.of("frontend", "backend", "listen");
     private static final Pattern OURS = Pattern.compile("(defaults|cache|userlist)\\s+[\"']?outrider[:-].*");
     private static final Pattern STATS_SOCKET = Pattern.compile("\\s*stats\\s+socket\\s+(\\S+)(.*)");
@@ -35,9 +36,9 @@ final class KeptSettings {
     private KeptSettings() {}
 
     /**
-     * Finds them: in the part of our file that is the user's; else in the file that we replace, or once replaced.
+     * Finds the user's settings: between the markers of our file, else in the file that we replace or once replaced.
      *
-     * @param standard the sections where there never was a file
+     * @param standard the sections to use if there never was a file
      */
     static KeptModel of(PreviousOutput earlier, HaproxyModel haproxy, String standard) {
         Optional<String> file = earlier.file();
@@ -48,7 +49,7 @@ final class KeptSettings {
                 .filter(KeptSettings::isSource)
                 .findFirst()
                 .map(text -> kept(sections(text, haproxy), haproxy))
-                // A file of ours from before there was such a part: HAProxy goes on as it runs.
+                // A file of ours from before the markers existed gets no settings, so that HAProxy goes on as it runs.
                 .orElseGet(
                         () -> kept(UserSections.split(file.isPresent() || !haproxy.global() ? "" : standard), haproxy));
     }
@@ -77,7 +78,7 @@ final class KeptSettings {
         return BLOCK.matcher(text).results().map(block -> block.group(1)).collect(Collectors.joining());
     }
 
-    /** Whether the texts are the same but for what stands between the marks. */
+    /** Returns true if the two files differ only in the user's lines between the markers. */
     static boolean sameOutside(String one, String other) {
         return hasPart(one)
                 && BLOCK.matcher(one).replaceAll("").equals(BLOCK.matcher(other).replaceAll(""));
@@ -90,12 +91,12 @@ final class KeptSettings {
         boolean socket = global(settings).anyMatch(line -> isSocket(line, haproxy.socket()));
         boolean logs = global(settings).anyMatch(line -> line.strip().startsWith("log "))
                 && lines(defaults).anyMatch(line -> line.strip().matches("log\\s+global\\b.*"));
-        // The first file has room for them in any case.
+        // The file with the global section always gets the markers, so that the user can add settings.
         String first = settings.isEmpty() && !haproxy.global() ? "" : block(settings);
         return new KeptModel(first, defaults.isEmpty() ? "" : block(defaults), socket, logs);
     }
 
-    /** What stands before the first section goes on with ours. */
+    /** Returns the user's global lines. Lines before the first section continue our own global section. */
     private static Stream<String> global(List<UserSections.Section> settings) {
         return lines(settings.stream()
                 .filter(section -> section.word().isEmpty() || section.word().equals("global"))
@@ -114,15 +115,15 @@ final class KeptSettings {
     }
 
     /**
-     * A {@code global} section of the user's beside ours: his runtime socket is the one that we use, if its address is, and
-     * whoever starts HAProxy decides whether it goes into the background.
+     * Adapts the user's {@code global} section to stand beside ours. A runtime socket at our address gets the rights
+     * that we need. {@code daemon} is dropped, since the program that starts HAProxy decides that.
      */
     private static UserSections.Section adopted(UserSections.Section global, HaproxyModel haproxy) {
         List<String> lines = new ArrayList<>();
         for (String line : global.lines()) {
             boolean clashes = line.strip().equals("daemon")
                     || isSocket(line, haproxy.masterSocket())
-                    // The first file has it.
+                    // The file with the global section already declares this socket.
                     || (isSocket(line, haproxy.socket()) && !haproxy.global());
             if (!clashes) {
                 lines.add(isSocket(line, haproxy.socket()) ? forUs(line) : line);

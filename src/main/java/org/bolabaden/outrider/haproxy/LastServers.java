@@ -10,15 +10,15 @@ import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * Keeps the last servers that HAProxy has up. A plan goes by our checks, and does not see that HAProxy holds those down who
- * shall serve instead. So whoever serves stays as he is while nobody else would, unless a check that had passed before
- * now finds him dead, or an operator forces him out. Where HAProxy's own check, in a user's file, finds him alive, only the
- * operator does. Pure.
+ * Keeps the last serving servers of a pool in service. A plan goes by our checks, and does not see that HAProxy holds
+ * their replacements down. So a serving server stays as it is while no other would serve, unless a check that had
+ * passed before now finds it dead, or an operator forces it out. If HAProxy's own check in a user's file finds it
+ * alive, only the operator can take it out. Pure.
  */
 final class LastServers {
     private LastServers() {}
 
-    /** The pool, with those in it left as they are who have to stay. */
+    /** Returns the pool, with its last serving servers left as they are if no other server would serve. */
     static Pool kept(Pool pool, ActualState actual) {
         if (pool.exclusive() || pool.servers().stream().anyMatch(server -> serves(server, pool, actual))) {
             return pool;
@@ -41,14 +41,16 @@ final class LastServers {
                         .isPresent();
     }
 
-    /** From maintenance a server comes back as up; else the verdict of HAProxy's check stands. */
+    /**
+     * Returns true if the server will be up once it is ready: always after maintenance, else if HAProxy's check agrees.
+     */
     private static boolean comesUp(ServerState now) {
         return now.admin() == Admin.MAINT || now.operational() > 0;
     }
 
     /**
-     * Whether it is better than nobody: nothing proves it dead, or HAProxy's own check in a user's file says that it lives. If
-     * that is wrong, it will see so itself.
+     * Returns true if the server is better than none: nothing proves it dead, or HAProxy's own check in a user's file
+     * finds it alive. If it is dead after all, that check will notice.
      */
     private static boolean mayStay(Server server, ServerState now, Pool pool) {
         boolean contested = pool.handWritten() && now.checkEnabled() && server.admin() == Admin.MAINT;
@@ -62,7 +64,7 @@ final class LastServers {
                         .map(now -> server.with(now.admin(), new Weight(now.weight()), server.address()))
                         .orElse(server))
                 .toList();
-        // What the registry no longer lists waits for those that come instead of it.
+        // A server that the registry no longer lists stays until its replacements have been checked.
         boolean awaited = pool.servers().stream().anyMatch(server -> server.is(Caveat.UNCHECKED));
         List<ServerRef> surplus = pool.surplus().stream()
                 .filter(ref -> !awaited

@@ -9,12 +9,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * HAProxy's processes, as its master tells them in {@code show proc}.
+ * HAProxy's processes, as its master lists them in {@code show proc}.
  *
  * @param master the master's process id
- * @param failed how many reloads have failed since the last one that did not
- * @param workers the current ones by their process ids; 3.2 has none there after a reload that failed, though the old one serves on
- * @param oldWorkers those that only finish their sessions, or serve on after a reload that failed
+ * @param failed how many reloads have failed since the last successful one
+ * @param workers the current workers' process ids; HAProxy 3.2 lists none after a failed reload, though the old worker
+ *     serves on
+ * @param oldWorkers the workers that only finish their sessions, or serve on after a failed reload
  */
 public record MasterProcesses(long master, int failed, List<Long> workers, List<Long> oldWorkers) {
     private static final Pattern ROW =

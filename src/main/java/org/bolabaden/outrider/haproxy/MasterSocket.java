@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.haproxy.RuntimeSocket.SocketExchange;
 
 /**
- * The runtime API of HAProxy's master process ({@code haproxy -W -S …}): one connection an exchange, each with a deadline.
- * Safe for use by several threads.
+ * The runtime API of HAProxy's master process ({@code haproxy -W -S …}): one connection an exchange, each with a
+ * deadline. Safe for use by several threads.
  */
 public final class MasterSocket {
     private final String address;
@@ -17,17 +17,18 @@ public final class MasterSocket {
     private final SocketExchange reloading;
 
     /**
-     * A socket; nothing is opened.
+     * Creates the master socket without connecting.
      *
      * @param address a path or {@code host:port}
-     * @param deadline for an exchange; 3.x answers {@code reload} when the new worker has loaded, so 2 s and more
+     * @param deadline the time limit of a reload; HAProxy 3.x answers {@code reload} when the new worker has loaded,
+     *     which can take 2 s and more
      * @throws IllegalArgumentException when the address is neither
      */
     public MasterSocket(String address, Duration deadline) {
         this(address, exchange(address, RuntimeSocket.DEFAULT_DEADLINE), exchange(address, deadline));
     }
 
-    /** A socket by that name whose lines go another way. */
+    /** Creates a master socket that talks through the given exchanges, for simulations. */
     MasterSocket(String address, SocketExchange prompt, SocketExchange reloading) {
         this.address = address;
         this.prompt = prompt;
@@ -39,20 +40,20 @@ public final class MasterSocket {
     }
 
     /**
-     * The processes there are.
+     * Asks the master for HAProxy's processes.
      *
-     * @throws IOException when no master answers in time
+     * @throws IOException if the master does not answer in time
      */
     public MasterProcesses processes() throws IOException {
         return MasterProcesses.parse(prompt.say("show proc"));
     }
 
     /**
-     * Reloads.
+     * Tells the master to reload HAProxy.
      *
-     * @return the lines that HAProxy logged when it refused; empty: it did not say so. 3.x answers when the new worker has
-     *     loaded; 2.6 says nothing, and only {@link #processes()} tells
-     * @throws IOException when no master could be asked; it was not reloaded then, as far as one can tell
+     * @return the lines that HAProxy logged if it refused, else empty. HAProxy 3.x answers when the new worker has
+     *     loaded; 2.6 says nothing, and only {@link #processes()} shows the result.
+     * @throws IOException if the master could not be asked; HAProxy was then probably not reloaded
      */
     public Optional<List<String>> reload() throws IOException {
         List<String> lines = reloading.say("reload").lines().toList();
@@ -62,12 +63,12 @@ public final class MasterSocket {
     }
 
     /**
-     * Asks one worker through its master.
+     * Sends commands to one worker through its master.
      *
-     * @param pid whom; 3.0 never answers for one that is not there
-     * @param commands each with its own prefix, since the master takes what follows a {@code ;} for its own
+     * @param pid the worker; HAProxy 3.0 never answers if it does not exist
+     * @param commands each gets its own prefix, since the master takes what follows a {@code ;} as its own command
      * @return the answers, each ended by a blank line
-     * @throws IOException when nobody answers within a second
+     * @throws IOException if no answer comes within a second
      */
     String ask(long pid, List<String> commands) throws IOException {
         return prompt.say(

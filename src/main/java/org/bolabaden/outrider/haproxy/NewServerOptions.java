@@ -10,18 +10,18 @@ import org.bolabaden.outrider.haproxy.ConfiguredServers.Line;
 import org.bolabaden.outrider.registry.Backend;
 
 /**
- * Works out how a server that is added at run time has to be reached: as the other servers of its backend are, for {@code
- * add server} takes nothing from {@code default-server}, and a mail server that expects the PROXY protocol hangs up on who
- * does not speak it. Pure.
+ * Works out the options of a server that is added at run time, from the other servers of its backend. {@code add
+ * server} takes nothing from {@code default-server}, and a mail server that expects the PROXY protocol hangs up on a
+ * client that does not speak it. Pure.
  *
- * <p>All of them have to agree. What is each one's own (its cookie, the name that it is asked for by TLS, the address that
- * its check goes to) is taken from the new one; where that cannot be told from what all share, nothing is guessed.
+ * <p>All other servers must have the same options. Options that belong to one server (its cookie, its TLS name, its
+ * check's address) are filled in for the new server. If they cannot be told from shared options, nothing is guessed.
  *
- * @param configured what haproxy.cfg says of its backend
- * @param ours whether that file is of our making: then a server is {@code backup} by the plan
- * @param registered the registry's backend of those servers that have one, by their name in HAProxy
- * @param added the one that is to be added
- * @param address where the new one is reached
+ * @param configured the backend's servers in haproxy.cfg
+ * @param ours whether Outrider wrote that file; the plan then decides which server is {@code backup}
+ * @param registered the registry's backend for each server that has one, by the server's name in HAProxy
+ * @param added the backend to add
+ * @param address the new server's address
  */
 record NewServerOptions(
         ConfiguredServers configured, boolean ours, Map<String, Backend> registered, Backend added, String address) {
@@ -60,7 +60,7 @@ record NewServerOptions(
                 .orElseGet(() -> sayable(options));
     }
 
-    /** The first of its backend: nobody shows how it is reached but {@code default-server}. */
+    /** Returns the options for the first server of a backend, which can only come from {@code default-server}. */
     private ServerReach alone() {
         ServerOptions defaults = ServerOptions.of(configured.defaults());
         ServerOptions options = defaults.has("check")
@@ -85,7 +85,7 @@ record NewServerOptions(
                         && backend.url().isPresent() == added.url().isPresent());
     }
 
-    /** The options, with what is this server's own left open. */
+    /** Returns the line's options, with placeholders for the values that belong to this one server. */
     private ServerOptions pattern(Line line) {
         ServerOptions options = ours ? line.options().without("backup") : line.options();
         options = options.with("cookie", value -> value.equals(line.name()) ? NAME : value);
@@ -119,7 +119,7 @@ record NewServerOptions(
         return backend.upstreamTls().serverName().orElse(backend.id().endpoint().host());
     }
 
-    /** An option that the new one must not share, or of which one neighbour alone does not show whether it may. */
+    /** Finds an option that the new server must not copy, or that a single neighbour cannot show to be shared. */
     private static Optional<String> notItsOwn(ServerOptions pattern, int neighbours) {
         return pattern.arguments().entrySet().stream()
                 .filter(option -> {
@@ -150,7 +150,7 @@ record NewServerOptions(
         return one.name() + " has '" + one.options().said(option) + "' and " + other.name() + " has not";
     }
 
-    /** The name of an option that the other lacks, or has another value of. */
+    /** Returns the name of an option that the other server lacks, or has with another value. */
     private static Optional<String> only(ServerOptions one, ServerOptions other) {
         return one.arguments().entrySet().stream()
                 .filter(option -> !option.getValue().equals(other.arguments().get(option.getKey())))

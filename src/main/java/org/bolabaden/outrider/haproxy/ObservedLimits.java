@@ -4,12 +4,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What reading HAProxy does not tell, and only time, a refusal or what we did before does.
+ * What a reading of HAProxy does not show, and is known only from time, refusals or our earlier commands.
  *
- * @param fixedWeights backends with a static algorithm: they take the whole weight or none
+ * @param fixedWeights the backends with a static algorithm, whose servers take their whole weight or none
  * @param mayForceUp the servers whose check we may overrule now
- * @param onlyConnects the servers whose check passes wherever sessions can connect
- * @param touched what of a user's own server we have changed, and so may change back
+ * @param onlyConnects the servers whose check passes whenever sessions can connect
+ * @param touched our changes to a user's own servers, which we may undo
  * @param drained the servers that are no longer listed and whose sessions need not be waited for any longer
  */
 record ObservedLimits(

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Trouble;
 
-/** Old workers as far as they can be reached; tells once when they cannot although it matters, and when that is over. */
+/** Cuts sessions in HAProxy's old workers. It reports once when they cannot be reached, and when they can again. */
 final class OldWorkerSessions {
     // A master that has just started or reloaded refuses connections for a moment.
     private static final long PATIENCE = Duration.ofSeconds(3).toNanos();
@@ -30,17 +30,17 @@ final class OldWorkerSessions {
         this.unreachable = new Trouble(events);
     }
 
-    /** There is an old worker now. Any thread. */
+    /** Records that a reload has left an old worker behind. Any thread may call it. */
     void reloaded() {
         reloaded.set(true);
     }
 
     /**
-     * Shuts all sessions to such servers, wherever one can; for one thread.
+     * Shuts all sessions to stale servers in the old workers that can be reached. Confined to one thread.
      *
      * @param current the process id of the current worker
-     * @param up whether HAProxy answers otherwise: then a master that does not is worth telling
-     * @return what was found; whole, too, where no master is configured: then nobody will ever know
+     * @param up whether the current worker answers; only then is a silent master reported
+     * @return the sessions found; marked as whole also without a master socket, since no more can ever be learnt
      */
     OldWorkers.Found cut(Predicate<ServerRef> stale, long current, boolean up) {
         if (workers.isEmpty()) {
@@ -61,7 +61,7 @@ final class OldWorkerSessions {
         }
     }
 
-    /** How many were cut, in words. */
+    /** Describes the number of sessions cut in old workers, for the log. */
     String words(int sessions) {
         return master.isEmpty()
                 ? "none in old workers, which cannot be reached without haproxy.master_socket"

@@ -10,30 +10,30 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The workers that reloads have left behind with their sessions. They say {@code Proxy is disabled.} to whatever names a
- * server, so their sessions are found and shut one by one, through the master.
+ * The workers that reloads have left behind with their sessions. They answer {@code Proxy is disabled.} to every
+ * command that names a server, so their sessions are found and shut one by one, through the master.
  *
- * <p>A session's id may be another session's by the time it is shut. An old worker accepts nobody, so the other one can
- * only be somebody's question to it.
+ * <p>A session's id may have been reused by the time it is shut. An old worker accepts no clients, so the session that
+ * is hit instead can only be a question on its runtime API.
  */
 record OldWorkers(MasterSocket master) {
-    // Two hundred take some 30 ms in each version; a line may have 16,000 bytes.
+    // Shutting 200 sessions takes some 30 ms in each HAProxy version, and fits the 16,000 bytes of a line.
     private static final int BATCH = 200;
 
     /**
-     * What was found.
+     * The sessions that were found and shut in old workers.
      *
-     * @param sessions by server, each as {@code pid/id}; they have been told to end
+     * @param sessions the sessions by server, each as {@code pid/id}
      * @param whole whether every old worker answered
      */
     record Found(Map<ServerRef, Set<String>> sessions, boolean whole) {}
 
     /**
-     * Shuts all sessions to such servers.
+     * Shuts all sessions to stale servers in the old workers.
      *
-     * @param stale whether a server must have none
-     * @param current the worker that is none of them, whatever the master says
-     * @throws IOException when the master does not answer
+     * @param stale tells whether a server must have no sessions
+     * @param current the current worker, which is skipped even if the master lists it as old
+     * @throws IOException if the master does not answer
      */
     Found cut(Predicate<ServerRef> stale, long current) throws IOException {
         Map<ServerRef, Set<String>> found = new HashMap<>();
@@ -47,10 +47,10 @@ record OldWorkers(MasterSocket master) {
     }
 
     /**
-     * Counts the sessions that they have left, by server.
+     * Counts the sessions that are left in the old workers, by server.
      *
-     * @param current the worker that is none of them, whatever the master says
-     * @throws IOException when the master or one of them does not answer
+     * @param current the current worker, which is skipped even if the master lists it as old
+     * @throws IOException if the master or an old worker does not answer
      */
     Map<ServerRef, Long> count(long current) throws IOException {
         Map<ServerRef, Long> sessions = new HashMap<>();
@@ -63,7 +63,9 @@ record OldWorkers(MasterSocket master) {
         return sessions;
     }
 
-    /** Whether the worker answered. One that has ended in between is found out by the next look. */
+    /**
+     * Cuts one worker's stale sessions, and returns whether it answered. The next pass notices a worker that has ended.
+     */
     private boolean cut(Predicate<ServerRef> stale, long pid, Map<ServerRef, Set<String>> found) {
         try {
             List<Session> sessions = Session.parse(master.ask(pid, List.of("show sess"))).stream()

@@ -9,44 +9,44 @@ import java.util.Set;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**
- * What we changed of servers that a user wrote himself. What somebody else has drained, put into maintenance or weighed is
- * his to change back. Confined to the applier's thread.
+ * Records our changes to servers that a user wrote by hand, because we undo only our own changes. A drain, maintenance
+ * or weight that an operator set is left to the operator. Confined to the applier's thread.
  */
 final class OwnServerChanges {
-    // Then it weighs what its file says.
+    // Stands for a weight of 100 %, which is the server's weight in its file.
     private static final int WHOLE = -1;
 
     private final boolean rendersFiles;
     private final Set<ServerRef> taken = new HashSet<>();
-    // What each weighs by our last word.
+    // The weight that we last gave each server.
     private final Map<ServerRef, Integer> weighed = new HashMap<>();
     private final Set<Command> resuming = new LinkedHashSet<>();
 
     /**
-     * Nothing yet.
+     * Creates an empty record of changes.
      *
-     * @param rendersFiles whether HAProxy's file may come from a template: then {@code disabled} in it is a verdict of ours
+     * @param rendersFiles whether HAProxy's file may come from a template; {@code disabled} in it is then our verdict
      */
     OwnServerChanges(boolean rendersFiles) {
         this.rendersFiles = rendersFiles;
     }
 
-    /** Another worker has all checks on that its files turn on. */
+    /** Forgets the checks that we paused, since a new worker starts with all configured checks on. */
     void forgetPauses() {
         resuming.clear();
     }
 
-    /** What turns on again the checks that we have paused. */
+    /** Returns the commands that resume the checks that we have paused. */
     List<Command> resuming() {
         return List.copyOf(resuming);
     }
 
-    /** HAProxy carried that out. */
+    /** Records a command that HAProxy has carried out. */
     void accepted(Command command) {
         switch (command) {
             case Command.SetState set when set.admin() == Admin.DRAIN -> taken.add(set.server());
             case Command.SetState set when set.admin() == Admin.READY -> taken.remove(set.server());
-            // It is in maintenance until we say otherwise.
+            // An added server is in maintenance until we make it ready.
             case Command.AddServer add -> taken.add(add.server());
             case Command.SetWeight set -> weighed.put(set.server(), set.weight().value());
             case Command.SetFullWeight set -> weighed.put(set.server(), set.full() ? WHOLE : 0);
@@ -56,7 +56,7 @@ final class OwnServerChanges {
             case Command.EnableAgent on -> resuming.remove(on);
             case Command.DeleteServer gone -> forget(gone.server());
             default -> {
-                // Everything else is told by what HAProxy is.
+                // The effect of all other commands can be read from HAProxy.
             }
         }
     }
@@ -68,7 +68,8 @@ final class OwnServerChanges {
     }
 
     /**
-     * What the plan wants drained or out, and is: the Outrider before us may have begun that.
+     * Adopts the drains and marked-down servers that agree with the plan: an earlier Outrider process may have set
+     * them.
      */
     void inherit(DesiredState desired, ActualState actual) {
         desired.pools().stream()
@@ -90,7 +91,7 @@ final class OwnServerChanges {
         }
     }
 
-    /** All that is in maintenance or without a weight: a release that had dead servers and peers so ran until now. */
+    /** Adopts all maintenance and zero weights, which the earlier release used for dead servers and for peers. */
     void inheritAll(ActualState actual) {
         actual.servers().values().stream()
                 .filter(server -> server.weight() == 0)
@@ -100,14 +101,14 @@ final class OwnServerChanges {
                 .forEach(server -> taken.add(server.ref()));
     }
 
-    /** Whether it may be made ready by us. */
+    /** Returns true if we took the server out ourselves, and so may make it ready again. */
     boolean mayMakeReady(ServerState server) {
         return taken.contains(server.ref()) || (rendersFiles && server.disabledInFile());
     }
 
     /**
-     * Whether its weight may be changed by us, to that one. What is neither the file's nor our last word is the operator's;
-     * so is a weight of 0 that was there before us. An agent-check tells the weight itself, again and again.
+     * Returns true if we may give the server the wanted weight. A weight that is neither the file's nor our last one is
+     * the operator's, and so is a weight of 0 from before our start. An agent-check keeps setting the weight itself.
      */
     boolean mayWeigh(ServerState server, int wanted) {
         Integer ours = weighed.get(server.ref());

@@ -3,19 +3,19 @@ package org.bolabaden.outrider.haproxy;
 import java.util.Optional;
 import org.bolabaden.outrider.observe.Worded;
 
-/** A sign in HAProxy's counters that something is wrong with a server: a reason to ask it, and not a verdict. */
+/** A sign in HAProxy's counters that a server has a problem. It triggers a check, and is not a verdict. */
 public enum PassiveCheckSignal implements Worded {
-    /** Connection attempts failed. */
+    /** HAProxy's attempts to connect to the server failed. */
     CONNECT_ERRORS,
-    /** Responses broke off or did not come. */
+    /** The server's responses broke off or did not come. */
     RESPONSE_ERRORS,
     /** Requests went in and sessions are open, but not a byte came back: what a hang looks like before any timeout. */
     STALL;
 
     /**
-     * What two readings of one server's counters tell, the strongest sign first.
+     * Returns the strongest sign in two readings of one server's counters.
      *
-     * @return empty: nothing, or the later reading is of another worker, whose counters began anew
+     * @return empty if there is no sign, or if the later reading comes from a new worker with fresh counters
      */
     static Optional<PassiveCheckSignal> between(ServerCounters before, ServerCounters after) {
         boolean anew = after.sessionsTotal() < before.sessionsTotal() || after.bytesIn() < before.bytesIn();

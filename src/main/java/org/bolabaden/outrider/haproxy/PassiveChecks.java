@@ -15,11 +15,12 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Stage;
 
 /**
- * Looks at HAProxy's own counters several times a second, from a thread of its own: users' requests meet a fault before
- * a check does. What it sees makes that backend be asked at once, and nothing more.
+ * Reads HAProxy's counters several times a second on its own thread, because clients' requests meet a fault before a
+ * check does. A sign of trouble only has the backend checked at once.
  *
- * <p>A reading costs HAProxy and us time that grows with the number of servers, so the pause is a hundred times what the
- * last one took, and 100 ms at least. Once no counter has moved for ten readings, it is half a second at least.
+ * <p>A reading costs HAProxy and us time that grows with the number of servers, so the pause is a hundred times as long
+ * as the last reading took, and at least 100 ms. Once no counter has moved for ten readings, it is at least half a
+ * second.
  */
 public final class PassiveChecks implements Stage {
     private static final long SHORTEST_PAUSE = Duration.ofMillis(100).toNanos();
@@ -33,16 +34,16 @@ public final class PassiveChecks implements Stage {
     private final RuntimeSocket socket;
     private final RuntimeApplier applier;
     private final BiConsumer<BackendId, PassiveCheckSignal> suspected;
-    private final PassiveCheckLimit suspicions = new PassiveCheckLimit();
+    private final PassiveCheckLimit limit = new PassiveCheckLimit();
     private final Worker worker;
     private volatile Map<String, ServerCounters> before = Map.of();
     private int unmoved;
 
     /**
-     * A watch; {@link #start()} begins the work.
+     * Creates the watcher of HAProxy's counters; {@link #start()} begins the work.
      *
-     * @param applier knows whether HAProxy answers, and which of its servers is whose
-     * @param suspected is told of each backend that gives a sign, on the watch's thread; must not block
+     * @param applier knows whether HAProxy answers, and which backend each server stands for
+     * @param suspected receives each backend that gives a sign, on the watcher's thread; must not block
      */
     public PassiveChecks(
             RuntimeSocket socket,
@@ -67,7 +68,7 @@ public final class PassiveChecks implements Stage {
         try {
             look(began);
         } catch (IOException gone) {
-            // The applier reports it, and counters of another worker would say nothing about these.
+            // The applier reports the outage. The old counters are dropped, since the next worker starts its own.
             before = Map.of();
         }
         long took = System.nanoTime() - began;
@@ -88,15 +89,15 @@ public final class PassiveChecks implements Stage {
             ServerCounters then = earlier.get(server);
             BackendId backend = bound.get(server);
             if (then != null && backend != null) {
-                suspicions
-                        .worthACheck(backend, then, counters, now)
-                        .ifPresent(signal -> suspected.accept(backend, signal));
+                limit.worthACheck(backend, then, counters, now).ifPresent(signal -> suspected.accept(backend, signal));
             }
         });
-        suspicions.forget(now);
+        limit.forget(now);
     }
 
-    /** The last reading of the servers that have had HTTP requests; empty: there is no reading. For any thread. */
+    /**
+     * Returns the last response counts of the backends that have had HTTP requests, if there is a reading. Thread-safe.
+     */
     Optional<Map<BackendId, ResponseCounts>> responses() {
         Map<String, ServerCounters> read = before;
         Map<String, BackendId> bound = applier.bound();

@@ -4,12 +4,12 @@ import org.bolabaden.outrider.plan.Plan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plan that is wanted.
+ * A plan that waits to be applied.
  *
- * @param causedAt {@link System#nanoTime()} of what made the plan different
+ * @param causedAt the {@link System#nanoTime()} of the change that caused the plan
  */
 record PendingPlan(Plan plan, long causedAt) {
-    /** The later plan, waited for since the earlier of both causes. */
+    /** Returns the later plan with the earlier of the two causes' times. */
     static PendingPlan newest(@Nullable PendingPlan before, PendingPlan now) {
         return before == null || before.causedAt() - now.causedAt() > 0
                 ? now

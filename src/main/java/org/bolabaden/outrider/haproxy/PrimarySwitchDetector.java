@@ -12,17 +12,18 @@ import org.bolabaden.outrider.haproxy.SinglePrimaryBackends.Pool;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.registry.ServiceName;
 
-/** Notices in what was read of HAProxy when an exclusive pool has moved. Confined to the applier's thread; no I/O. */
+/** Detects in readings of HAProxy that a single-primary pool has switched. Confined to the applier's thread; no I/O. */
 final class PrimarySwitchDetector {
     private final Map<String, Set<String>> readyBefore = new HashMap<>();
 
     /**
-     * A pool in which somebody is no longer ready, or somebody else is.
+     * A change of the ready server in a single-primary pool.
      *
-     * @param from who was ready before, as the registry says; empty: nobody
-     * @param to the only one that is ready now; empty: nobody, or more than one
-     * @param left who must have no sessions any more
-     * @param news whether it is another one than the last that was told; else a worker had come up with an older file
+     * @param from the server that was ready before, as the registry names it; empty if none was
+     * @param to the only server that is ready now; empty if none is, or several are
+     * @param left the servers that must have no sessions any more
+     * @param news true if the ready server differs from the last one reported; false if a worker had only started with
+     *     an older file
      */
     record Switch(ServiceName service, Optional<String> from, Optional<String> to, Set<ServerRef> left, boolean news) {
         Switch {
@@ -31,10 +32,10 @@ final class PrimarySwitchDetector {
     }
 
     /**
-     * Compares.
+     * Returns the switches between two readings of HAProxy.
      *
-     * @param before as HAProxy was before it was told anything
-     * @param after as it was read last
+     * @param before the reading before any command was sent
+     * @param after the latest reading
      */
     List<Switch> observe(SinglePrimaryBackends pools, ActualState before, ActualState after) {
         readyBefore.keySet().retainAll(pools.pools().keySet());
@@ -42,15 +43,15 @@ final class PrimarySwitchDetector {
         pools.pools().forEach((backend, pool) -> {
             Set<String> were = ready(backend, pool, before);
             Set<String> are = ready(backend, pool, after);
-            Set<String> told = readyBefore.getOrDefault(backend, were);
+            Set<String> reported = readyBefore.getOrDefault(backend, were);
             readyBefore.put(backend, are);
             Set<String> gone = new TreeSet<>(were);
-            gone.addAll(told);
+            gone.addAll(reported);
             gone.removeAll(are);
-            boolean news = !told.equals(are);
+            boolean news = !reported.equals(are);
             if (news || !gone.isEmpty()) {
                 switches.add(new Switch(
-                        pool.service(), first(told, are, pool), only(are, pool), refs(backend, gone, pools), news));
+                        pool.service(), first(reported, are, pool), only(are, pool), refs(backend, gone, pools), news));
             }
         });
         return switches;
@@ -66,7 +67,7 @@ final class PrimarySwitchDetector {
         return ready;
     }
 
-    /** Of those before one that has left, if there is any. */
+    /** Returns a server that was ready before, preferring one that no longer is. */
     private static Optional<String> first(Set<String> before, Set<String> now, Pool pool) {
         return before.stream()
                 .filter(server -> !now.contains(server))

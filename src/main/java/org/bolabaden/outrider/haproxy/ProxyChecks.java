@@ -4,15 +4,15 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * What HAProxy's own checks ask, as their results tell: {@code L4OK} is a connection alone, {@code L7STS} a question about
- * something, which may be who the primary is. What was seen once is kept, since a paused check tells nothing. Confined to
- * the applier's thread.
+ * Learns from their results what HAProxy's own checks ask. {@code L4OK} means a plain connect; {@code L7STS} means a
+ * question, which may be whether the server is the primary. Earlier results are remembered, since a paused check shows
+ * none. Confined to the applier's thread.
  */
 final class ProxyChecks {
     private final Set<String> connecting = new HashSet<>();
     private final Set<String> asking = new HashSet<>();
 
-    /** Takes in the results that stand there now. */
+    /** Records the check results in a reading of HAProxy. */
     void observe(ActualState actual) {
         actual.serverStats().forEach((server, row) -> {
             String result = result(row);
@@ -26,7 +26,7 @@ final class ProxyChecks {
         });
     }
 
-    /** The last result; an asterisk marks the one before the check that is under way. */
+    /** Returns the last check's result, without the asterisk that HAProxy adds while the next check runs. */
     static String result(ProxyStats row) {
         return row.checkStatus().replace("* ", "");
     }
@@ -35,12 +35,12 @@ final class ProxyChecks {
         return result.startsWith("L7") || result.startsWith("PROC");
     }
 
-    /** Whether a check there asks for more than a connection, or TLS. */
+    /** Returns true if a check in the backend asks for more than a connection or a TLS handshake. */
     boolean ask(String backend) {
         return asking.contains(backend);
     }
 
-    /** Whether that server's check is known to pass wherever sessions can connect: then a passed check of ours says as much. */
+    /** Returns true if HAProxy's check of the server only connects, so that a passed check of ours proves as much. */
     boolean onlyConnect(ServerState server) {
         String backend = server.ref().backend();
         return connecting.contains(backend)

@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which frontends and backends a configuration defines, or a worker runs, each as {@code frontend fe:redis-main}; a {@code listen}
- * section is both. Pure.
+ * Which frontends and backends a configuration defines, or a worker runs, each as {@code frontend fe:redis-main}; a
+ * {@code listen} section is both. Pure.
  */
 final class ProxyNames {
-    // Frontends first.
+    // Sorts frontends before backends, and then by name.
     private static final Comparator<String> ORDER =
             Comparator.comparing((String name) -> name.startsWith("backend")).thenComparing(Comparator.naturalOrder());
     private static final Pattern SECTION = Pattern.compile("(frontend|backend|listen)\\s+([A-Za-z0-9_.:-]+)(?:\\s.*)?");
@@ -23,8 +23,8 @@ final class ProxyNames {
     private ProxyNames() {}
 
     /**
-     * Those that a configuration defines for certain: what depends on conditions ({@code .if}), is {@code disabled}, or
-     * has a name that HAProxy works out (environment, quotes) is left out.
+     * Returns the proxies that a configuration certainly defines. It leaves out those under {@code .if}, those that are
+     * {@code disabled}, and those whose name HAProxy works out (environment, quotes).
      */
     static SortedSet<String> defined(String configuration) {
         SortedSet<String> names = new TreeSet<>(ORDER);
@@ -32,7 +32,7 @@ final class ProxyNames {
             boolean disabled = section.lines().stream()
                     .anyMatch(line -> DISABLED.matcher(line).matches());
             if (disabled && section.word().equals("defaults")) {
-                // It goes for what follows.
+                // "disabled" in a defaults section applies to all sections that follow.
                 break;
             }
             Matcher named = SECTION.matcher(section.lines().getFirst());
@@ -66,7 +66,7 @@ final class ProxyNames {
         return String.join("\n", lines);
     }
 
-    /** Those that a worker runs, from its answer to {@code show stat -1 3 -1}. */
+    /** Returns the proxies that a worker runs, from its answer to {@code show stat -1 3 -1}. */
     static SortedSet<String> running(String answer) throws UnreadableReplyException {
         SortedSet<String> names = new TreeSet<>(ORDER);
         TableRow row = TableRow.before(answer, ',', "pxname", "type");

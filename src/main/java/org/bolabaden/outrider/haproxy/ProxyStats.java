@@ -12,11 +12,11 @@ import org.bolabaden.outrider.observe.PrintableText;
  * @param server the server's name; {@code BACKEND} in a backend's row
  * @param whole whether the row sums up the backend
  * @param checkStatus the last check's result, such as {@code L4OK}; empty: not checked
- * @param checkSaid what the last check that counts came to, for people; empty: not checked
+ * @param checkSaid the deciding check's last result, for operators; empty: not checked
  * @param algorithm the balancing algorithm, in a backend's row
  * @param backup whether it is a {@code backup} server
- * @param weight the weight that counts; in a backend's row the sum
- * @param traffic what is counted
+ * @param weight the effective weight; in a backend's row the sum
+ * @param traffic the traffic counters
  */
 public record ProxyStats(
         String proxy,
@@ -32,12 +32,14 @@ public record ProxyStats(
     private static final int SERVER_ROW = 2;
     private static final int LONGEST_REASON = 200;
 
-    /** The question for all servers. */
+    /** The command that asks for the statistics of all servers. */
     static final String ALL_SERVERS = "show stat -1 4 -1";
 
-    /** The question for the servers of one backend; where a frontend has the same name, the answer is of that one: none. */
+    /**
+     * Returns the command for one backend's server statistics. If a frontend has the same name, the answer is empty.
+     */
     static String servers(String backend) {
-        // Type 4: servers.
+        // In "show stat", type 4 selects servers.
         return "show stat " + ServerRef.requireName(backend) + " 4 -1";
     }
 
@@ -64,7 +66,10 @@ public record ProxyStats(
         return rows;
     }
 
-    /** Such as {@code L7STS 503 (HTTP status check returned code <503>)}; of the agent, when that is what took it out. */
+    /**
+     * Describes the last check, such as {@code L7STS 503 (HTTP status check returned code <503>)}, or the agent-check
+     * if that took the server out.
+     */
     private static String said(TableRow row) {
         boolean agent = row.text("status").contains("(agent)");
         String status = row.text(agent ? "agent_status" : "check_status");
@@ -77,7 +82,7 @@ public record ProxyStats(
                 : PrintableText.line(why.isBlank() ? said : said + " (" + why + ")", LONGEST_REASON);
     }
 
-    /** Sessions that are open now. */
+    /** Returns the number of sessions that are open now. */
     long sessions() {
         return traffic.sessions();
     }

@@ -13,12 +13,11 @@ import org.bolabaden.outrider.observe.EventSink;
  * change in between.
  */
 final class RejectedCommands {
-    // A server that still has sessions cannot be deleted yet: nothing that an operator has to know.
+    // HAProxy's refusal to delete a server that still has sessions. It is expected, and so is not reported.
     private static final String STILL_CONNECTED = "still has connections";
 
-    // What a worker says that is about to leave, for the moment in which a reload still finds it at the socket. It is
-    // also
-    // what one says of a proxy that its file disables, and says again at the next full pass.
+    // A worker that is being replaced gives this refusal for a moment during a reload, so it is reported only when it
+    // is repeated at the next full pass, as it is for a proxy that its file disables.
     private static final String LEAVING = "Proxy is disabled";
 
     private final EventSink events;
@@ -30,12 +29,12 @@ final class RejectedCommands {
         this.events = events;
     }
 
-    /** Whether it was refused since the last full pass. */
+    /** Returns true if HAProxy refused the command since the last full pass. */
     boolean holds(Command command) {
         return pending.containsKey(command);
     }
 
-    /** Whether it was refused at any time and not accepted since. */
+    /** Returns true if HAProxy refused the command at some time and has not accepted it since. */
     boolean known(Command command) {
         return reported.contains(command);
     }
@@ -66,14 +65,14 @@ final class RejectedCommands {
         leaving.remove(command);
     }
 
-    /** A full pass begins: everything may be tried once more. What is no longer wanted was forgotten by then. */
+    /** Lets every refused command be tried again in a new full pass, and forgets those that were no longer sent. */
     void retry() {
         reported.retainAll(pending.keySet());
         leaving.retainAll(pending.keySet());
         pending.clear();
     }
 
-    /** Another worker: what the last one refused says nothing. */
+    /** Forgets all refusals, because they do not apply to a new worker. */
     void forget() {
         pending.clear();
         reported.clear();

@@ -2,12 +2,11 @@ package org.bolabaden.outrider.haproxy;
 
 import java.io.Serial;
 
-/** Thrown within a reload when HAProxy goes on with what it had, or may do so. */
+/** Thrown when a reload fails, so that HAProxy keeps, or may keep, its old configuration. */
 final class ReloadFailedException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;
 
-    /** One line. */
     ReloadFailedException(String reason) {
         super(reason);
     }

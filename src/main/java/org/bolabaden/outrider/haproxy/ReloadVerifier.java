@@ -6,12 +6,13 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /**
- * Waits for the worker of a reload. "The socket answers" proves nothing: the old worker answers too, and what it is told
- * in the moment of the reload is lost. So it goes by process ids, and by what the applier has read from the new one.
+ * Waits for the new worker of a reload. An answering socket proves nothing: the old worker answers too, and commands
+ * sent to it during the reload are lost. So the verifier compares process ids, and waits until the applier has read the
+ * new worker.
  */
 final class ReloadVerifier {
     private static final long POLL_NANOS = 2_000_000;
-    // An applier that found the old worker once more shall look again soon; a look at 1,000 servers takes some 10 ms.
+    // The applier is woken this often in case it found the old worker again; reading 1,000 servers takes some 10 ms.
     private static final long LOOK_NANOS = 25_000_000;
 
     private static final long MASTER_NANOS = 3_000_000_000L;
@@ -24,9 +25,9 @@ final class ReloadVerifier {
     private final Optional<MasterProcesses> processesBefore;
 
     /**
-     * Remembers who there is now, before the reload; an empty socket is not configured.
+     * Records HAProxy's processes before the reload. A socket is empty if it is not configured.
      *
-     * @param stopped whether this program is stopping: then nothing is waited for
+     * @param stopped tells whether Outrider is stopping; nothing is waited for then
      */
     ReloadVerifier(
             Optional<RuntimeSocket> runtime, Optional<MasterSocket> master, BooleanSupplier stopped, Ticker ticks) {
@@ -38,7 +39,7 @@ final class ReloadVerifier {
         this.processesBefore = masterOf(workerBefore.isPresent());
     }
 
-    /** A master that has just started or reloaded does not listen for a moment while its worker serves. */
+    /** Asks the master for its processes, with retries: just after a start or reload only the worker listens. */
     private Optional<MasterProcesses> masterOf(boolean workerAnswers) {
         long end = ticks.nanos() + MASTER_NANOS;
         Optional<MasterProcesses> found = processes();
@@ -53,7 +54,7 @@ final class ReloadVerifier {
         return stopped.getAsBoolean() || Thread.currentThread().isInterrupted();
     }
 
-    /** Whether there was nobody to reload, as far as one can know. */
+    /** Returns true if HAProxy was not running before the reload, as far as its sockets tell. */
     boolean nobodyBefore() {
         boolean askable = runtime.isPresent() || master.isPresent();
         return askable && workerBefore.isEmpty() && processesBefore.isEmpty();
@@ -63,7 +64,7 @@ final class ReloadVerifier {
         return processesBefore.isPresent();
     }
 
-    /** Whether there is anybody to ask about workers; else a command's word is all there is. */
+    /** Returns true if a socket can tell of new workers; otherwise only the reload command's exit status is known. */
     boolean visible() {
         return runtime.isPresent() || masterAnswers();
     }
@@ -87,9 +88,9 @@ final class ReloadVerifier {
      * Waits until the new worker answers and the applier has proven a plan on it.
      *
      * @param pid the new worker
-     * @param applier what brings it to the plan; empty: nothing does
-     * @param end {@link Ticker#nanos()} when to give up
-     * @return what could not be proven of it in time; empty: all was
+     * @param applier makes the worker match the plan, if present
+     * @param end the {@link Ticker#nanos()} at which to give up
+     * @return what could not be proven in time; empty if everything was
      */
     Optional<String> prove(long pid, Optional<RuntimeApplier> applier, long end) {
         if (applier.isPresent()) {
@@ -133,7 +134,7 @@ final class ReloadVerifier {
                 .findFirst();
     }
 
-    /** In a container that was started again the worker may have the same pid. */
+    /** Returns true if the worker is new. The uptime counts too, since a restarted container may reuse the pid. */
     private boolean isNew(WorkerInfo now) {
         return workerBefore.isEmpty()
                 || now.pid() != workerBefore.get().pid()
@@ -154,7 +155,7 @@ final class ReloadVerifier {
         return true;
     }
 
-    /** Whether it is worth another look. */
+    /** Waits briefly before the next poll, or returns false if the time is up or Outrider is stopping. */
     private boolean pause(long end) {
         if (ticks.nanos() - end >= 0 || ended()) {
             return false;

@@ -13,12 +13,12 @@ import org.bolabaden.outrider.drain.RemainingSessions;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Registry;
 
-/** What is left of each drain in this node's HAProxy. */
+/** Counts the sessions that each drain's backends still have in this node's HAProxy. */
 public final class RemainingSessionsCounter {
     private RemainingSessionsCounter() {}
 
     /**
-     * Counts it.
+     * Returns the remaining sessions of each drain.
      *
      * @param busy asks HAProxy; not called while nothing is drained
      */

@@ -11,12 +11,15 @@ import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.plan.ServerPlan.Admin;
 
 /**
- * Decides when a server that the registry no longer lists may be deleted: when a reading of HAProxy shows it drained and without
- * sessions, or after {@link #LONGEST_DRAIN}. Maintenance, which {@code del server} needs, would cut its sessions. Services with
- * one primary are not waited for. Confined to the applier's thread; no I/O.
+ * Decides when a server that the registry no longer lists may be deleted: when a reading of HAProxy shows it drained
+ * and without sessions, or after {@link #LONGEST_DRAIN}. Maintenance, which {@code del server} needs, would cut its
+ * sessions. Services with one primary are not waited for. Confined to the applier's thread; no I/O.
  */
 final class RemovedServers {
-    /** Equals {@code hard-stop-after} of the built-in templates, which bounds the same sessions after a reload. */
+    /**
+     * The longest wait for a removed server's sessions. It equals {@code hard-stop-after} of the built-in templates,
+     * which bounds the same sessions after a reload.
+     */
     static final Duration LONGEST_DRAIN = Duration.ofMinutes(30);
 
     private final EventSink events;

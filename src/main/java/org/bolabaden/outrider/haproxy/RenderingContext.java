@@ -22,11 +22,11 @@ import org.bolabaden.outrider.render.ServiceModel;
 import org.bolabaden.outrider.render.TemplateModel;
 
 /**
- * What the built-in templates for HAProxy take from where they are rendered: the user's settings in the file before
- * ({@link KeptSettings}), and whether ports can be bound for IPv6 as well.
+ * Supplies what HAProxy's built-in templates take from the machine: the user's settings in the previous file
+ * ({@link KeptSettings}), and whether ports can also be bound for IPv6.
  *
- * <p>A port on which another program listens for IPv6 is left to it for good, until a forced rendering: it may be gone for
- * its restart alone.
+ * <p>A port on which another program listens for IPv6 is left to that program until a forced rendering, because the
+ * program may only be gone for a restart.
  */
 public final class RenderingContext {
     private static final Pattern TAKEN = Pattern.compile("(?m)^# Another program listens on \\[::]:([0-9]+):");
@@ -36,7 +36,7 @@ public final class RenderingContext {
     private final HeldPorts held;
 
     /**
-     * Nothing is read yet.
+     * Creates the context without reading anything.
      *
      * @param worker the process id of HAProxy's worker; empty while it is not known
      * @param events is told of ports that cannot be bound
@@ -46,7 +46,7 @@ public final class RenderingContext {
         this.held = new HeldPorts(network, events);
     }
 
-    /** The model with all that. */
+    /** Adds the user's settings and the IPv6 facts to the model, and leaves out the ports that other programs hold. */
     public TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
         TemplateModel found = TemplateModel.complete(
                 model, ipv6(model, earlier), KeptSettings.of(earlier, model.haproxy(), StandardUser.of(earlier)));
@@ -59,7 +59,7 @@ public final class RenderingContext {
     }
 
     private Ipv6Model ipv6(TemplateModel model, PreviousOutput earlier) {
-        // Without IPv6 in the kernel a bind of it keeps HAProxy from starting.
+        // If the kernel has no IPv6, an IPv6 bind keeps HAProxy from starting.
         if (!Files.exists(IPV6)) {
             return new Ipv6Model(false, Set.of());
         }
@@ -79,7 +79,7 @@ public final class RenderingContext {
         return new Ipv6Model(true, taken);
     }
 
-    /** Those that this text would bind for both families. A port of the other built-in file is held by HAProxy itself. */
+    /** Returns the ports that this template binds for both IPv4 and IPv6. HAProxy itself holds the other template's. */
     private static Set<Integer> ports(TemplateModel model, String input) {
         HaproxyModel haproxy = model.haproxy();
         Stream<String> http = Stream.of(
@@ -103,7 +103,7 @@ public final class RenderingContext {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** The ports on which somebody listens for IPv6, by the kernel's tables of a network. */
+    /** Returns the ports with an IPv6 listener, from the kernel's tables of a network namespace. */
     static Set<Integer> listeners(Path tables) {
         try {
             return listeners(Files.readAllLines(tables.resolve("tcp6")));
@@ -112,12 +112,14 @@ public final class RenderingContext {
         }
     }
 
-    /** The same, from {@code tcp6}: address and port in hexadecimal digits, and state 0A for who listens. */
+    /**
+     * Returns the listening ports in the lines of {@code tcp6}, where ports are hexadecimal and state 0A means LISTEN.
+     */
     static Set<Integer> listeners(List<String> table) {
         Set<Integer> ports = new HashSet<>();
         for (String line : table) {
             String[] fields = line.strip().split("\\s+", 5);
-            // An IPv4 address in IPv6's form stands in nobody's way there.
+            // A listener on an IPv4-mapped address does not block an IPv6 bind.
             if (fields.length == 5 && fields[3].equals("0A") && !fields[1].startsWith("0000000000000000FFFF0000")) {
                 ports.add(Integer.parseInt(fields[1].substring(fields[1].indexOf(':') + 1), 16));
             }

@@ -11,16 +11,17 @@ import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * A plan for the files, completed by what HAProxy connects to now: after a restart of ours a name may not be resolved yet
- * that the running worker has long had the address of, and a file without it would forget that. Pure.
+ * Fills the unresolved addresses of a plan with those that HAProxy connects to now. After Outrider restarts, a name may
+ * not be resolved yet whose address the running worker knows, and a file rendered without it would lose that address.
+ * Pure.
  */
 public final class RuntimeAddresses {
-    // Stands in the rendered file for a name that has no address yet (RFC 5737).
+    // The placeholder in a rendered file for a host name that has no address yet (RFC 5737).
     private static final String NOWHERE = "192.0.2.1";
 
     private RuntimeAddresses() {}
 
-    /** The same plan, each unknown address as the worker has it. */
+    /** Returns the plan with each unknown address taken from the running worker. */
     public static Plan complete(Plan plan, ActualState actual) {
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>();
         plan.services().forEach((name, service) -> services.put(name, complete(service, actual)));
@@ -43,7 +44,7 @@ public final class RuntimeAddresses {
         return server.at(known);
     }
 
-    /** The address that a server connects to, unless it only stands for one that is not known. */
+    /** Returns the address that a server connects to, or empty if it is only a placeholder. */
     static Optional<InetAddress> real(ServerState server) {
         return server.address()
                 .filter(address -> !address.getHostAddress().equals(NOWHERE) && !address.isAnyLocalAddress());

@@ -22,24 +22,25 @@ import org.jspecify.annotations.Nullable;
  * Keeps a running HAProxy as the latest {@link Plan} wants it, from one thread of its own. Level-triggered: it compares
  * on each new plan, every two seconds, and as soon as another worker answers, and trusts no earlier command.
  *
- * <p>Stopping it changes nobody's state in HAProxy; the checks that it paused go on.
+ * <p>Stopping it changes no server's state in HAProxy, and resumes the checks that it paused.
  */
 public final class RuntimeApplier implements Stage {
     private static final long MILLI = 1_000_000;
     private static final long PID_CHECK = 250 * MILLI;
     private static final long FULL_PASS = 2_000 * MILLI;
-    // Reading so many takes HAProxy some 50 ms in which it answers no visitor: with more, it is read less often.
+    // Reading this many servers takes HAProxy some 50 ms in which it answers no client, so more are read less often.
     private static final int SERVERS_PER_PAUSE = 5_000;
-    // Metrics take statistics for ten seconds.
+    // The pause between readings is bounded, because the metrics drop statistics that are ten seconds old.
     private static final int MOST_PAUSES = 4;
     private static final long RETRY = 100 * MILLI;
-    // Reading everything takes milliseconds; plans that come without a pause must not put it off for good.
+    // New plans go before a full reading, which takes milliseconds, but may delay it by at most this long.
     private static final long LONGEST_DEFERRAL = 250 * MILLI;
-    // What is accepted within some 10 ms of the reload signal is lost, and the old worker may have taken it.
+    // The plan is applied again after this time: commands that the old worker accepts within some 10 ms of the reload
+    // signal are lost.
     private static final long REPLAY = 50 * MILLI;
     private static final int REPLAYS = 2;
-    private static final long NOBODY = 0;
-    // Some dozens of exchanges, each with a deadline of a second.
+    private static final long NO_WORKER = 0;
+    // A turn can have some dozens of exchanges with HAProxy, each with a deadline of a second.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
     private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);
 
@@ -47,56 +48,56 @@ public final class RuntimeApplier implements Stage {
     private final Ticker ticks;
     private final ApplierListener listener;
     private final FirstMeeting meeting;
-    private final SinglePrimaryListener watch;
-    private final StateSync convergence;
+    private final SinglePrimaryListener primaryListener;
+    private final StateSync stateSync;
     private final Trouble unreachable;
     private final Worker worker;
     private final AtomicReference<@Nullable PendingPlan> waiting = new AtomicReference<>();
     private final AtomicBoolean looking = new AtomicBoolean();
-    /** What HAProxy was when last read; null: never, or it is gone. */
+    /** The last reading of HAProxy; null if there was none, or HAProxy is gone. */
     private volatile @Nullable HaproxyStats read;
 
     private volatile @Nullable AppliedPlan proof;
     private volatile Map<String, BackendId> bound = Map.of();
-    /** Whose servers were whose when HAProxy was lost; null: it never was. */
+    /** The mapping of backends to servers when HAProxy stopped answering; null if it never did. */
     private volatile @Nullable ServerMapping lost;
-    // Before the first plan nobody knows whose HAProxy's servers are.
+    // False until the first plan has mapped HAProxy's servers to the registry's backends.
     private volatile boolean compared;
-    private volatile long followedBy = NOBODY;
+    private volatile long followedBy = NO_WORKER;
     private volatile long delivered;
     private volatile boolean stopped;
     private volatile boolean up;
 
-    // Of the applier's thread alone.
-    private ServerMapping binding = ServerMapping.NONE;
+    // Only the applier's thread uses the fields from here on.
+    private ServerMapping mapping = ServerMapping.NONE;
     private @Nullable PendingPlan current;
     private boolean met;
     private long outdated;
     private boolean tried;
     private boolean proven;
-    private long workerPid = NOBODY;
+    private long workerPid = NO_WORKER;
     private int replaysLeft;
     private long pidCheckAt;
     private long fullPassAt;
     private long readAt;
 
-    /** Looks at HAProxy once, when it first answers and before it is told anything. */
+    /** Receives HAProxy's state once, when it first answers and before it gets any command. */
     @FunctionalInterface
     public interface FirstMeeting {
         /**
-         * HAProxy, as it is without us.
+         * Takes the state in which HAProxy was found.
          *
-         * @return the sequence of the last plan that may have been made without this being known, and so is not applied;
-         *     0: none
+         * @return the sequence of the last plan that may have been made without this state, and so is not applied; 0 if
+         *     there is none
          */
         long met(ActualState found);
     }
 
     /**
-     * An applier; {@link #start()} begins the work.
+     * Creates the applier; {@link #start()} begins the work.
      *
-     * @param configuration tells how a server that is added has to be reached
-     * @param watch is told what becomes of the pools of which one server alone may have sessions
+     * @param configuration tells which options an added server needs
+     * @param primaryListener is told of changes in the pools in which only one server may have sessions
      */
     RuntimeApplier(
             RuntimeSocket socket,
@@ -104,14 +105,14 @@ public final class RuntimeApplier implements Stage {
             EventSink events,
             ApplierListener listener,
             FirstMeeting meeting,
-            SinglePrimaryListener watch,
+            SinglePrimaryListener primaryListener,
             Ticker ticks) {
         this.ticks = ticks;
         this.events = events;
         this.listener = listener;
         this.meeting = meeting;
-        this.watch = watch;
-        this.convergence = new StateSync(socket, configuration, events, listener, watch, ticks);
+        this.primaryListener = primaryListener;
+        this.stateSync = new StateSync(socket, configuration, events, listener, primaryListener, ticks);
         this.unreachable = new Trouble(events);
         this.worker = new Worker(
                 "haproxy-applier",
@@ -122,57 +123,59 @@ public final class RuntimeApplier implements Stage {
                     turn();
                     return Duration.ofNanos(asked() ? 0 : timeToNextRun());
                 },
-                // The work goes on, since without it HAProxy would keep what it has for good.
+                // The loop goes on after an exception, since HAProxy would otherwise keep its state for good.
                 bug -> events.emit(Event.error("haproxy_applier_fault").reason(bug.toString())));
     }
 
     /**
-     * The release that ran here before put dead servers of users' own backends into maintenance: what is found there at the
-     * first look may be made ready. To be called before {@link #start()}.
+     * Notes that the previous release put dead servers of users' own backends into maintenance, so that the maintenance
+     * found at the first reading may be ended. Call this before {@link #start()}.
      */
     public void upgraded() {
-        convergence.upgraded();
+        stateSync.upgraded();
     }
 
-    /** Wants this from now on; what was submitted before and not yet applied is overtaken. Never blocks. */
+    /** Submits the plan to apply; it supersedes any plan that is still waiting. Never blocks. */
     public void submit(Plan plan) {
         submit(plan, ticks.nanos());
     }
 
     /**
-     * Wants this from now on; what was submitted before and not yet applied is overtaken. Never blocks.
+     * Submits the plan to apply; it supersedes any plan that is still waiting. Never blocks.
      *
-     * @param causedAtNanos {@link System#nanoTime()} of what made the plan different, such as a verdict
+     * @param causedAtNanos the {@link System#nanoTime()} of the change that caused the plan, such as a verdict
      */
     public void submit(Plan plan, long causedAtNanos) {
         waiting.accumulateAndGet(new PendingPlan(plan, causedAtNanos), PendingPlan::newest);
         wake();
     }
 
-    /** What HAProxy was when last read; empty: never, or it is gone. */
+    /** Returns HAProxy's state as last read; empty if it was never read, or is gone. */
     public Optional<ActualState> actual() {
         return statistics().map(HaproxyStats::state);
     }
 
-    /** What is proven to be in force now; empty: nothing, because the worker or the plan is new, or HAProxy is gone. */
+    /** Returns the plan that is proven to be in force; empty if the worker or the plan is new, or HAProxy is gone. */
     public Optional<AppliedPlan> proven() {
         return Optional.ofNullable(proof);
     }
 
-    /** The registry's backend of each server that is bound to one, by {@code backend/server}; empty while nobody answers. */
+    /**
+     * Returns the registry's backend for each mapped server, by {@code backend/server}; empty while HAProxy is silent.
+     */
     Map<String, BackendId> bound() {
         return bound;
     }
 
-    /** HAProxy's counters as last read, seconds ago at most while it answers; empty: it does not. */
+    /** Returns HAProxy's last counters, which are at most seconds old; empty if it does not answer. */
     Optional<HaproxyStats> statistics() {
         return Optional.ofNullable(read);
     }
 
     /**
-     * Who gets new sessions from HAProxy, as it was last read.
+     * Returns which backends get new sessions from HAProxy, as it was last read.
      *
-     * @param alone whether no other proxy is given files
+     * @param alone whether HAProxy is the only proxy for which files are rendered
      */
     public Proxies proxies(boolean alone) {
         HaproxyStats now = read;
@@ -187,33 +190,33 @@ public final class RuntimeApplier implements Stage {
         return read == null && lost != null;
     }
 
-    /** Whether this worker was read to be as a plan wanted it, whatever has been planned since. */
+    /** Returns true if this worker was proven to match a plan, even if newer plans exist. */
     boolean followed(long pid) {
         return followedBy == pid;
     }
 
     /**
-     * The files of the plans up to this number are written and live, or cannot be: what HAProxy lacks from now on is not
-     * about to come with a reload, and is told. Never blocks.
+     * Notes that the files of all plans up to this number are live, or have failed. A backend or server that HAProxy
+     * still lacks will not come with a reload, and is reported. Never blocks.
      */
     public void filesWritten(long sequence) {
         delivered = sequence;
     }
 
-    /** Looks at once, instead of when the time comes: for after a reload. Never blocks. */
+    /** Makes the applier read HAProxy at once, as is needed after a reload. Never blocks. */
     public void look() {
         looking.set(true);
         wake();
     }
 
-    /** While nobody answers, nobody is asked sooner. */
+    /** Wakes the applier's thread, unless HAProxy is silent: then it is not asked before the next retry. */
     private void wake() {
         if (read != null) {
             worker.wake();
         }
     }
 
-    /** Does what is due, or what was asked for since the last turn. */
+    /** Runs one turn of the applier: the work that is due, or was requested since the last turn. */
     void turn() {
         try {
             step(ticks.nanos());
@@ -222,13 +225,13 @@ public final class RuntimeApplier implements Stage {
         }
     }
 
-    /** How long the next turn may wait, in nanoseconds, unless it is asked for. */
+    /** Returns the nanoseconds until the applier's next turn is due. */
     long timeToNextRun() {
         long from = ticks.nanos();
         return up ? Math.min(pidCheckAt - from, fullPassAt - from) : RETRY;
     }
 
-    /** Whether somebody waits for the next turn. While nobody answers, a new plan is no reason to try sooner. */
+    /** Returns true if a plan or a reading is waiting. While HAProxy is silent, neither is a reason to retry sooner. */
     boolean asked() {
         return up && (waiting.get() != null || looking.get());
     }
@@ -256,18 +259,18 @@ public final class RuntimeApplier implements Stage {
         return submission == null || submission.plan().sequence() <= outdated ? null : submission;
     }
 
-    /** Whether the full pass that may be due can come after a new plan, which somebody is waiting for. */
+    /** Returns true if a full pass that is due may be put off until a new plan has been applied. */
     private boolean mayWait(long now) {
         return up && replaysLeft == 0 && !looking.get() && now - fullPassAt < LONGEST_DEFERRAL;
     }
 
     private boolean anotherWorker() throws IOException {
         pidCheckAt = ticks.nanos() + PID_CHECK;
-        return convergence.worker().pid() != workerPid;
+        return stateSync.worker().pid() != workerPid;
     }
 
     private void fullPass() throws IOException {
-        ActualState found = convergence.refresh();
+        ActualState found = stateSync.refresh();
         readAt = ticks.nanos();
         if (!met) {
             met = true;
@@ -281,7 +284,7 @@ public final class RuntimeApplier implements Stage {
         fullPassAt = ticks.nanos() + (replay ? REPLAY : pauses * FULL_PASS);
         pidCheckAt = ticks.nanos() + PID_CHECK;
         if (replay) {
-            convergence.invalidate();
+            stateSync.invalidate();
         }
         apply();
         found(found.worker());
@@ -289,11 +292,11 @@ public final class RuntimeApplier implements Stage {
 
     private void apply() throws IOException {
         PendingPlan wanted = current;
-        convergence.delivered(delivered);
-        StateSync.Outcome outcome = wanted == null ? null : convergence.converge(wanted.plan());
-        Optional<ActualState> now = convergence.actual();
+        stateSync.delivered(delivered);
+        StateSync.Outcome outcome = wanted == null ? null : stateSync.converge(wanted.plan());
+        Optional<ActualState> now = stateSync.actual();
         now.map(ActualState::worker).ifPresent(this::notice);
-        read = now.map(state -> new HaproxyStats(state, convergence.binding(), readAt))
+        read = now.map(state -> new HaproxyStats(state, stateSync.binding(), readAt))
                 .orElse(null);
         if (wanted == null || outcome == null) {
             proof = new AppliedPlan(workerPid, 0);
@@ -302,8 +305,8 @@ public final class RuntimeApplier implements Stage {
         }
         tried = true;
         compared = true;
-        publish(convergence.binding());
-        // While a worker is new, what was refused may have been refused by the one before it, which lacks a new server.
+        publish(stateSync.binding());
+        // Just after a reload, a refusal may have come from the old worker, which lacks the new servers.
         boolean shown = outcome.proven() && !(outcome.refused() && replaysLeft > 0);
         proof = shown ? new AppliedPlan(workerPid, wanted.plan().sequence()) : null;
         followedBy = shown ? workerPid : followedBy;
@@ -315,32 +318,32 @@ public final class RuntimeApplier implements Stage {
     }
 
     private void publish(ServerMapping next) {
-        if (next.equals(binding) && !bound.isEmpty()) {
+        if (next.equals(mapping) && !bound.isEmpty()) {
             return;
         }
-        binding = next;
+        mapping = next;
         Map<String, BackendId> inverted = HashMap.newHashMap(next.servers().size());
         next.servers().forEach((backend, server) -> inverted.put(server.toString(), backend));
         bound = Map.copyOf(inverted);
     }
 
-    /** Another worker than the last one knows nothing that the last one was told. */
+    /** Detects a new worker, which knows none of the commands that the previous worker got. */
     private void notice(WorkerInfo now) {
         if (now.pid() == workerPid) {
             return;
         }
-        if (workerPid != NOBODY) {
+        if (workerPid != NO_WORKER) {
             events.emit(Event.info("haproxy_worker_changed").change(workerPid, now.pid()));
             if (up) {
-                watch.reloaded();
+                primaryListener.reloaded();
             }
         }
         workerPid = now.pid();
         proof = null;
-        followedBy = NOBODY;
+        followedBy = NO_WORKER;
         replaysLeft = REPLAYS;
         fullPassAt = ticks.nanos() + REPLAY;
-        convergence.invalidate();
+        stateSync.invalidate();
     }
 
     private void found(WorkerInfo now) {
@@ -358,8 +361,8 @@ public final class RuntimeApplier implements Stage {
             listener.down();
             unreachable.begins(() -> Event.error("haproxy_down").reason(String.valueOf(why.getMessage())));
         }
-        convergence.invalidate();
-        lost = convergence.binding();
+        stateSync.invalidate();
+        lost = stateSync.binding();
         read = null;
         bound = Map.of();
         proof = null;
@@ -373,9 +376,9 @@ public final class RuntimeApplier implements Stage {
         if (up) {
             up = false;
             try {
-                convergence.handBack();
+                stateSync.handBack();
             } catch (IOException gone) {
-                // The next HAProxy has its checks on.
+                // HAProxy is gone, and will start again with its checks on.
             }
         }
     }

@@ -23,40 +23,44 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * HAProxy's runtime API: one connection an exchange, so that nothing is left over from the one before and a reloaded
- * worker is found by itself. Every exchange ends at its deadline, answered or not. Safe for use by several threads.
+ * The client of HAProxy's runtime API. Each exchange has its own connection, so nothing is left over from the previous
+ * one and a reloaded worker is found automatically. Every exchange ends at its deadline, answered or not. Safe for use
+ * by several threads.
  */
 public final class RuntimeSocket {
-    /** Ample: a healthy HAProxy answers within a millisecond or two, one that does not is as good as gone. */
+    /**
+     * The time limit of an exchange. A healthy HAProxy answers within a millisecond or two, so a slower one is gone.
+     */
     public static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(1);
 
-    // 3.2 refuses a line longer than 16,000 bytes and runs nothing of it.
+    // HAProxy 3.2 refuses a line longer than 16,000 bytes and runs none of its commands.
     private static final int LONGEST_LINE = 15_000;
 
     private final String address;
     private final SocketExchange exchange;
 
     /**
-     * A socket with the default deadline; nothing is opened.
+     * Creates the runtime socket with the default deadline, without connecting.
      *
      * @param address a path or {@code host:port}, also as {@code unix@/path}, {@code ipv4@host:port}
-     * @throws IllegalArgumentException when it is neither
+     * @throws IllegalArgumentException when the address is neither
      */
     public RuntimeSocket(String address) {
         this(address, DEFAULT_DEADLINE);
     }
 
     /**
-     * A socket; nothing is opened.
+     * Creates the runtime socket without connecting.
      *
-     * @param deadline for a whole exchange, from the connect to the last byte of the answer, and once more for each MiB of it; at least 1 ms
+     * @param deadline for a whole exchange, from the connect to the last byte of the answer, and once more for each MiB
+     *     of it; at least 1 ms
      * @throws IllegalArgumentException when the address is neither a path nor {@code host:port}
      */
     public RuntimeSocket(String address, Duration deadline) {
         this(address, SocketExchange.with("HAProxy's runtime socket", address, deadline, false));
     }
 
-    /** A socket by that name whose lines go another way. */
+    /** Creates a runtime socket that talks through the given exchange, for simulations. */
     RuntimeSocket(String address, SocketExchange exchange) {
         this.address = address;
         this.exchange = exchange;
@@ -67,7 +71,7 @@ public final class RuntimeSocket {
      *
      * @param questions {@code show …} commands whose answers have no blank line inside
      * @return the answers, one for each question
-     * @throws IOException when nobody answers in time, not to each question, or not to the end
+     * @throws IOException if HAProxy does not answer every question completely and in time
      */
     public List<String> ask(String... questions) throws IOException {
         String answer = exchange.say(String.join(";", questions));
@@ -100,8 +104,8 @@ public final class RuntimeSocket {
             boolean clear = texts.size() == line.size();
             for (int i = 0; i < line.size(); i++) {
                 Command command = line.get(i);
-                // Some error texts lack their blank line on 2.6, so nobody knows whose they are. Every command may be
-                // repeated.
+                // On HAProxy 2.6 some errors lack their closing blank line, so replies cannot be matched to commands.
+                // Each command is then sent again alone, which is safe.
                 replies.add(command.judge(clear ? texts.get(i) : exchange.say(command.line())));
             }
         }
@@ -109,9 +113,9 @@ public final class RuntimeSocket {
     }
 
     /**
-     * The commands in their order, in groups that each fit one line. What concerns one backend is broken over two lines
-     * only where it does not fit one: an exclusive pool's {@code new ready; old maint} never is, short of 25 servers with
-     * the longest of names.
+     * Groups the commands, in order, into lines of the runtime API. The commands for one backend are split only if they
+     * do not fit one line. A single-primary pool's {@code new ready; old maint} always fits, unless it has 25 servers
+     * with the longest names.
      */
     static List<List<Command>> pack(List<Command> commands) {
         List<List<Command>> lines = new ArrayList<>();
@@ -137,7 +141,7 @@ public final class RuntimeSocket {
         return lines;
     }
 
-    /** The length of all that concerns the backend of the command there, up to what concerns another. */
+    /** Returns the length of the consecutive commands for one backend, starting at the given index. */
     private static int run(List<Command> commands, int from) {
         int length = 0;
         for (int i = from; i < commands.size() && sameBackend(commands.get(i), commands.get(from)); i++) {
@@ -150,7 +154,7 @@ public final class RuntimeSocket {
         return one.server().backend().equals(other.server().backend());
     }
 
-    /** The replies of one line: each is ended by a blank line; the last one's may be missing. */
+    /** Splits HAProxy's answer into replies. Each ends with a blank line, which the last one may lack. */
     static List<String> split(String answer) {
         List<String> replies = new ArrayList<>();
         int start = 0;
@@ -171,18 +175,18 @@ public final class RuntimeSocket {
         return address;
     }
 
-    /** One line to one of HAProxy's sockets, and all that it answers to it. Safe for use by several threads. */
+    /** Sends one line to a socket of HAProxy and returns the whole answer. Safe for use by several threads. */
     @FunctionalInterface
     interface SocketExchange {
         /**
-         * Says the line, and waits for the whole answer.
+         * Sends the line, and waits for the whole answer.
          *
-         * @throws IOException when nobody answers in time; what was said may have been carried out all the same
+         * @throws IOException if HAProxy does not answer in time; it may still have carried out the commands
          */
         String say(String line) throws IOException;
 
         /**
-         * One that has a connection of its own for each line.
+         * Returns an exchange that opens a new connection for each line.
          *
          * @param name of the socket, for messages
          * @param address in one of the spellings that {@code stats socket} has
@@ -194,18 +198,18 @@ public final class RuntimeSocket {
             return new Connections(name + " " + address, Connections.target(address), deadline, halfClose);
         }
 
-        /** Connects anew each time. */
+        /** An exchange that opens a new connection for each line. */
         record Connections(String name, SocketAddress target, Duration deadline, boolean halfClose)
                 implements SocketExchange {
             private static final Pattern PREFIX = Pattern.compile("(unix|ipv4|ipv6|tcp|tcp4|tcp6)@(.*)");
             private static final Pattern HOST_AND_PORT =
                     Pattern.compile("\\[([0-9A-Fa-f:.]+)]:([0-9]{1,5})|([^:/]+):([0-9]{1,5})");
-            // sun_path of Linux, with its closing zero.
+            // Linux allows 108 bytes for a socket's path (sun_path), including the closing zero.
             private static final int LONGEST_PATH = 107;
-            // 20,000 servers' statistics; beyond it is not HAProxy.
+            // This size holds the statistics of 20,000 servers; a larger answer does not come from HAProxy.
             private static final int LARGEST_ANSWER = 32 << 20;
             private static final int BYTES_PER_DEADLINE = 1 << 20;
-            // Most answers are short, and there are several a second.
+            // The first buffer is small, because most answers are short and there are several a second.
             private static final int FIRST_CHUNK = 4 << 10;
             private static final int CHUNK = 64 << 10;
 
@@ -253,7 +257,8 @@ public final class RuntimeSocket {
                 ByteBuffer in = ByteBuffer.allocate(FIRST_CHUNK);
                 ByteArrayOutputStream answer = new ByteArrayOutputStream();
                 while (answer.size() <= LARGEST_ANSWER) {
-                    // A long table takes HAProxy its time, and a peer that only drips gains nothing by that.
+                    // Each MiB received extends the deadline: a long table takes time, but a peer that only drips bytes
+                    // gains nothing.
                     await(key.selector(), end + answer.size() / BYTES_PER_DEADLINE * deadline.toNanos());
                     if (key.isConnectable() && channel.finishConnect()) {
                         key.interestOps(SelectionKey.OP_WRITE);

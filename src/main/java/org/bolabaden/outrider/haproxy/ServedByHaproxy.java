@@ -20,12 +20,13 @@ import org.bolabaden.outrider.registry.Service;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who gets new sessions from HAProxy, by HAProxy's own rules: those that are up, have a weight and are no {@code backup}; when
- * there is none, the backups: all of them with {@code option allbackups}, else the first. Pure.
+ * Works out which servers get new sessions by HAProxy's own rules: those that are up, have a weight and are not
+ * {@code backup}. If there is none, the backups do: all of them with {@code option allbackups}, else the first. Pure.
  *
- * @param actual what HAProxy was when last read; empty: it does not answer
- * @param binding whose servers are whose, as last known
- * @param alone whether no other proxy is given files, so that a tcp service which HAProxy lacks is served by nobody
+ * @param actual HAProxy's state as last read; empty if it does not answer
+ * @param binding the last known mapping of the registry's backends to HAProxy's servers
+ * @param alone whether HAProxy is the only proxy with rendered files, so that a tcp service which it lacks is not
+ *     served at all
  */
 record ServedByHaproxy(
         Optional<ActualState> actual, ServerMapping binding, boolean alone, Map<String, List<ServerState>> byBackend)
@@ -68,7 +69,7 @@ record ServedByHaproxy(
     }
 
     private Set<ServerRef> chosen(ServicePlan service, String backend, ActualState now) {
-        // One that was added a moment ago is in no statistics yet.
+        // A server that was added a moment ago is in no statistics yet, so the plan tells whether it is a backup.
         Set<ServerRef> standby = service.servers().stream()
                 .filter(server -> server.role() == Role.FALLBACK)
                 .flatMap(server ->
@@ -79,7 +80,7 @@ record ServedByHaproxy(
         return chosen.isEmpty() ? chosen(DerivedBackends.edge(backend), now, standby) : chosen;
     }
 
-    /** Who of a backend's servers gets the next session, an operator's own included. */
+    /** Returns the servers of a backend that can get the next session, including those that an operator wrote. */
     private Set<ServerRef> chosen(String backend, ActualState now, Set<ServerRef> standby) {
         List<ServerState> active = new ArrayList<>();
         List<ServerState> backups = new ArrayList<>();
@@ -98,12 +99,12 @@ record ServedByHaproxy(
         return chosen.stream().map(ServerState::ref).collect(Collectors.toSet());
     }
 
-    /** HAProxy says what those weigh together that it uses. */
+    /** Returns true if HAProxy uses all backups, which shows in the backend's weight: the sum of the servers in use. */
     private static boolean all(List<ServerState> backups, @Nullable ProxyStats whole) {
         return whole != null && whole.weight() > backups.getFirst().weight();
     }
 
-    /** Why a server gets no sessions that shall have some; empty: HAProxy has it up. */
+    /** Returns why a server that the plan wants ready gets no sessions; empty if HAProxy has it up. */
     private Optional<Out> out(Service service, @Nullable String backend, ServerPlan server, @Nullable ServerRef ref) {
         if (actual.isEmpty()) {
             return out("unreachable", "HAProxy does not answer on its runtime socket");
@@ -133,7 +134,7 @@ record ServedByHaproxy(
                 .filter(said -> !said.isEmpty())
                 .map(said -> ", its check says: " + said)
                 .orElse("");
-        // With what to write into services.yaml, where our check asks for less than HAProxy's.
+        // If our check asks for less than HAProxy's, the reason includes what to write into services.yaml.
         String advice = Optional.of(state)
                 .filter(ServerState::checkedDown)
                 .flatMap(down -> CheckAdvice.toSee(service, server.backend().check(), down, row))

@@ -23,14 +23,15 @@ import org.bolabaden.outrider.registry.Weight;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees to it that a server which is added at run time is reached as its neighbours are, by {@link NewServerOptions}; one of which
- * that is not certain is not added, and the operator is told what to write. Confined to the applier's thread.
+ * Gives a server that is added at run time the options of its neighbours, using {@link NewServerOptions}. If the
+ * options are uncertain, the server is not added, and the operator is told what to write. Confined to the applier's
+ * thread.
  */
 final class ServerAdditions {
     private final ConfigurationFiles configuration;
     private final EventSink events;
     private final Map<ServerRef, Long> missing = new HashMap<>();
-    private final Set<ServerRef> told = new HashSet<>();
+    private final Set<ServerRef> reported = new HashSet<>();
     private @Nullable Configured configured;
     private @Nullable Pass latest;
 
@@ -39,7 +40,7 @@ final class ServerAdditions {
         this.events = events;
     }
 
-    /** What HAProxy's files say, and what that gives each backend. */
+    /** HAProxy's configuration files, and the servers that they give each backend. */
     private record Configured(ConfigurationFiles.Found found, Map<String, ConfiguredServers> servers) {}
 
     /** Whether there is a server that cannot be added. */
@@ -47,18 +48,19 @@ final class ServerAdditions {
         return !missing.isEmpty();
     }
 
-    /** A full pass begins: the files are read anew, if they are asked for. */
+    /** Drops the cached configuration at the start of a full pass, so that the files are read again when needed. */
     void retry() {
         configured = null;
     }
 
     /**
-     * The commands, with each new server reached as it has to be, and without what concerns those that cannot be added.
+     * Returns the commands with the options of each new server filled in, and without the commands for servers that
+     * cannot be added.
      *
-     * @param delivered the number of the last plan whose files are live, or cannot be: a server that is missing before may
-     *     be about to come with them
+     * @param delivered the number of the last plan whose files are live or have failed; a server of a later plan may
+     *     still come with its files
      */
-    List<Command> completed(List<Command> todo, Plan plan, ServerMapping binding, ActualState actual, long delivered) {
+    List<Command> completed(List<Command> todo, Plan plan, ServerMapping mapping, ActualState actual, long delivered) {
         List<AddServer> additions = todo.stream()
                 .filter(AddServer.class::isInstance)
                 .map(AddServer.class::cast)
@@ -66,7 +68,7 @@ final class ServerAdditions {
         Set<ServerRef> wanted = new HashSet<>();
         additions.forEach(add -> wanted.add(add.server()));
         missing.keySet().retainAll(wanted);
-        told.retainAll(wanted);
+        reported.retainAll(wanted);
         if (additions.isEmpty()) {
             return todo;
         }
@@ -76,7 +78,7 @@ final class ServerAdditions {
             known = new Configured(found, ConfiguredServers.byBackend(found.text()));
             configured = known;
         }
-        Pass pass = new Pass(known, plan, binding);
+        Pass pass = new Pass(known, plan, mapping);
         latest = pass;
         Map<ServerRef, AddServer> reached = new HashMap<>();
         Set<ServerRef> left = new HashSet<>();
@@ -93,7 +95,7 @@ final class ServerAdditions {
                 case ServerReach.Unknown unknown -> {
                     left.add(add.server());
                     boolean lasting = missing.computeIfAbsent(add.server(), first -> plan.sequence()) <= delivered;
-                    if (lasting && told.add(add.server())) {
+                    if (lasting && reported.add(add.server())) {
                         tell(add, unknown, pass.backend(add));
                     }
                 }
@@ -102,14 +104,16 @@ final class ServerAdditions {
         return sparing(left, completed(todo, reached, left));
     }
 
-    /** HAProxy 2 would refuse it, and that would be told a moment before our own file brings it. */
+    /**
+     * Leaves a server with a cookie to the reload on HAProxy 2, which would refuse it just before our file brings it.
+     */
     private static ServerReach unlessByReload(ServerReach reach, WorkerInfo worker) {
         return reach.options().has("cookie") && worker.version().startsWith("2.")
                 ? new ServerReach.Unknown("HAProxy 2 takes a server with a cookie by a reload alone", reach.options())
                 : reach;
     }
 
-    /** The commands, but for those that would silence who serves in the place of one that is not there. */
+    /** Drops the commands that would take the weight from a fallback whose replacement could not be added. */
     List<Command> sparing(Set<ServerRef> absent, List<Command> todo) {
         Pass pass = latest;
         return absent.isEmpty() || pass == null
@@ -119,7 +123,10 @@ final class ServerAdditions {
                         .toList();
     }
 
-    /** Whether HAProxy is still looking up a server of that backend, which may be the very one. So with a server-template's spare ones. */
+    /**
+     * Returns true if HAProxy is still resolving a server of that backend, which may be the one to add. The spare
+     * servers of a {@code server-template} count too.
+     */
     private static boolean mayBeThere(AddServer add, ActualState actual) {
         return actual.servers().values().stream()
                 .anyMatch(server -> server.ref().backend().equals(add.server().backend())
@@ -127,7 +134,10 @@ final class ServerAdditions {
                         && server.address().isEmpty());
     }
 
-    /** What the others of its backend weigh by their file, if that is the same for all: by ours it would get nearly everything. */
+    /**
+     * Returns the neighbours' configured weight if they all have the same; with our weight the new server would get
+     * nearly all traffic.
+     */
     private static Weight weight(AddServer add, ActualState actual) {
         List<Integer> weights = actual.servers().values().stream()
                 .filter(server -> server.ref().backend().equals(add.server().backend()))
@@ -147,7 +157,7 @@ final class ServerAdditions {
         for (Command command : todo) {
             AddServer add = reached.get(command.server());
             boolean ofCheck = command instanceof EnableHealth || command instanceof HealthDown;
-            // Without a check it would stay down for good.
+            // A server without a check must not be marked down, or it would stay down for good.
             boolean unchecked = ofCheck && add != null && !add.options().has("check");
             if (!left.contains(command.server()) && !unchecked) {
                 all.add(command instanceof AddServer && add != null ? add : command);
@@ -165,34 +175,34 @@ final class ServerAdditions {
         events.emit(add.server().in(event, backend.map(Backend::id)));
     }
 
-    /** Whose servers are whose, for one round. */
+    /** Maps HAProxy's servers to the registry's backends for one round of additions. */
     private static final class Pass {
         private final Configured configured;
         private final Map<String, Map<String, Backend>> registered = new HashMap<>();
         private final Set<ServerRef> standby = new HashSet<>();
 
-        Pass(Configured configured, Plan plan, ServerMapping binding) {
+        Pass(Configured configured, Plan plan, ServerMapping mapping) {
             this.configured = configured;
             for (ServicePlan service : plan.services().values()) {
-                String own = binding.backends().get(service.service().name());
+                String own = mapping.backends().get(service.service().name());
                 if (own != null) {
                     for (String name : List.of(own, DerivedBackends.edge(own), DerivedBackends.local(own))) {
-                        service.servers().forEach(server -> put(name, server.backend(), binding));
+                        service.servers().forEach(server -> put(name, server.backend(), mapping));
                     }
                     service.servers().stream()
                             .filter(server -> server.role() == Role.FALLBACK)
                             .map(server ->
-                                    binding.servers().get(server.backend().id()))
+                                    mapping.servers().get(server.backend().id()))
                             .filter(Objects::nonNull)
                             .forEach(standby::add);
                 }
             }
         }
 
-        private void put(String name, Backend backend, ServerMapping binding) {
+        private void put(String name, Backend backend, ServerMapping mapping) {
             Map<String, Backend> byServer = registered.computeIfAbsent(name, none -> new HashMap<>());
             byServer.put(backend.id().serverName(), backend);
-            ServerRef bound = binding.servers().get(backend.id());
+            ServerRef bound = mapping.servers().get(backend.id());
             if (bound != null && bound.backend().equals(name)) {
                 byServer.put(bound.server(), backend);
             }
@@ -202,7 +212,7 @@ final class ServerAdditions {
             return registered.getOrDefault(add.server().backend(), Map.of());
         }
 
-        /** Whether it was to make room for one that is not added: then it goes on serving. */
+        /** Returns true if the server is a fallback in a backend that lacks a new server; it then goes on serving. */
         boolean standsInFor(ServerRef server, Set<ServerRef> left) {
             return standby.contains(server)
                     && left.stream().anyMatch(missing -> missing.backend().equals(server.backend()));

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.registry.HopNames;
  * @param bytesIn received from clients for it
  * @param bytesOut received from it for clients
  * @param connectErrors connection attempts that failed, those that were repeated included
- * @param responseErrors responses that broke off or did not come within HAProxy's own timeout. For the PROXY hop answers of 5xx count
- *     too: the owner's Traefik answers 502 where a plain backend would refuse the connection
+ * @param responseErrors responses that broke off or did not come within HAProxy's own timeout. For the PROXY hop
+ *     answers of 5xx count too: the owner's Traefik answers 502 where a plain backend would refuse the connection
  * @param inRotation false if the server is drained, in maintenance or without weight
  * @param responses what became of its HTTP requests; none in mode tcp
  */
@@ -27,7 +27,7 @@ record ServerCounters(
         long responseErrors,
         boolean inRotation,
         ResponseCounts responses) {
-    /** Servers (4) of all proxies. */
+    /** The command that asks for the statistics of the servers (type 4) of all proxies. */
     static final String QUESTION = "show stat -1 4 -1";
 
     /** Reads the answer to {@link #QUESTION}, by {@code backend/server}. */
@@ -58,7 +58,10 @@ record ServerCounters(
                 row.number("stot") > 0 && row.text("mode").equals("http") ? responses(row) : ResponseCounts.NONE);
     }
 
-    /** A server's status codes are counted when the headers arrive. Each attempt to connect is a session. */
+    /**
+     * Reads a server's response counts. HAProxy counts status codes when the headers arrive, and each attempt to
+     * connect as a session.
+     */
     private static ResponseCounts responses(TableRow row) {
         long answered =
                 row.number("hrsp_1xx") + row.number("hrsp_2xx") + row.number("hrsp_3xx") + row.number("hrsp_4xx");

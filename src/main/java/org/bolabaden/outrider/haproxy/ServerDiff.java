@@ -21,58 +21,57 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 
 /**
- * The commands that turn what HAProxy is into what it shall be; none when it is so already. Pure.
+ * Computes the commands that bring HAProxy from its actual to its desired state; none if they are equal. Pure.
  *
- * <p>The order keeps every pool filled: servers are added first; then, pool by pool and side by side so that they
- * share a line, those that come in come in before the others go out ({@code new ready; old maint}); deletions are last.
- * A server that is no longer listed is drained first; {@link RemovedServers} says when it may be deleted.
- * Exclusive pools come first, and what moves one's primary is said without anything in between: its sessions are counted,
- * {@code new ready; old maint}, and the old one's sessions are shut.
+ * <p>The order keeps every pool filled. Servers are added first. Then, pool by pool and in one line, servers come in
+ * before others go out ({@code new ready; old maint}). Deletions are last. A server that is no longer listed is drained
+ * first; {@link RemovedServers} says when it may be deleted. Single-primary pools come first, and a switch is sent with
+ * nothing in between: count the sessions, {@code new ready; old maint}, shut the old primary's sessions.
  */
 final class ServerDiff {
     private final ActualState actual;
-    private final ObservedLimits quirks;
+    private final ObservedLimits limits;
     private final UserServerCommands handWritten;
     private final List<Command> add = new ArrayList<>();
     private final List<Command> change = new ArrayList<>();
     private final List<Command> delete = new ArrayList<>();
 
-    private ServerDiff(ActualState actual, ObservedLimits quirks) {
+    private ServerDiff(ActualState actual, ObservedLimits limits) {
         this.actual = actual;
-        this.quirks = quirks;
-        this.handWritten = new UserServerCommands(quirks);
+        this.limits = limits;
+        this.handWritten = new UserServerCommands(limits);
     }
 
-    static List<Command> difference(DesiredState desired, ActualState actual, ObservedLimits quirks) {
-        ServerDiff reconciler = new ServerDiff(actual, quirks);
-        desired.pools().stream().filter(DesiredState.Pool::exclusive).forEach(reconciler::exclusive);
-        desired.pools().stream().filter(pool -> !pool.exclusive()).forEach(reconciler::pool);
-        return Stream.of(reconciler.add, reconciler.change, reconciler.delete)
+    static List<Command> difference(DesiredState desired, ActualState actual, ObservedLimits limits) {
+        ServerDiff diff = new ServerDiff(actual, limits);
+        desired.pools().stream().filter(DesiredState.Pool::exclusive).forEach(diff::exclusive);
+        desired.pools().stream().filter(pool -> !pool.exclusive()).forEach(diff::pool);
+        return Stream.of(diff.add, diff.change, diff.delete)
                 .flatMap(List::stream)
                 .toList();
     }
 
     /**
-     * Where a pool's commands go.
+     * A pool's commands, by the phase in which they are sent.
      *
-     * @param prepare what must be so before anybody comes in or goes out
-     * @param in who comes in
-     * @param out who goes out
-     * @param last what can wait
+     * @param prepare the commands that must precede any change of state
+     * @param in the commands that bring servers in
+     * @param out the commands that take servers out
+     * @param last the commands that can wait
      */
     private record Turns(List<Command> prepare, List<Command> in, List<Command> out, List<Command> last) {}
 
     private void pool(DesiredState.Pool pool) {
-        Turns turns = new Turns(change, change, new ArrayList<>(), change);
-        servers(pool, turns);
-        change.addAll(turns.out);
+        Turns phases = new Turns(change, change, new ArrayList<>(), change);
+        servers(pool, phases);
+        change.addAll(phases.out);
     }
 
     private void exclusive(DesiredState.Pool pool) {
-        Turns turns = new Turns(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        servers(pool, turns);
+        Turns phases = new Turns(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        servers(pool, phases);
         Set<ServerRef> offered = SinglePrimaryBackends.offered(pool.servers());
-        List<ServerRef> leaving = turns.out.stream()
+        List<ServerRef> leaving = phases.out.stream()
                 .map(Command::server)
                 .filter(ref -> !offered.contains(ref))
                 .toList();
@@ -80,11 +79,11 @@ final class ServerDiff {
                 .map(ServerRef::backend)
                 .distinct()
                 .forEach(backend -> change.add(new CountSessions(first(leaving, backend))));
-        change.addAll(turns.prepare);
-        change.addAll(turns.in);
-        change.addAll(turns.out);
+        change.addAll(phases.prepare);
+        change.addAll(phases.in);
+        change.addAll(phases.out);
         leaving.forEach(ref -> change.add(new ShutSessions(ref)));
-        change.addAll(turns.last);
+        change.addAll(phases.last);
     }
 
     private static ServerRef first(List<ServerRef> servers, String backend) {
@@ -94,64 +93,64 @@ final class ServerDiff {
                 .orElseThrow();
     }
 
-    private void servers(DesiredState.Pool pool, Turns turns) {
+    private void servers(DesiredState.Pool pool, Turns phases) {
         for (DesiredState.Server server : pool.servers()) {
             Optional<ServerState> now = actual.server(server.ref());
             if (now.isPresent()) {
-                change(server, now.get(), turns, pool);
+                change(server, now.get(), phases, pool);
             } else {
-                server.address().ifPresent(address -> add(server, address, turns, pool));
+                server.address().ifPresent(address -> add(server, address, phases, pool));
             }
         }
         for (ServerRef ref : pool.surplus()) {
-            actual.server(ref).ifPresent(now -> remove(now, turns.out, pool));
+            actual.server(ref).ifPresent(now -> remove(now, phases.out, pool));
         }
     }
 
-    private void add(DesiredState.Server server, InetAddress address, Turns turns, DesiredState.Pool pool) {
+    private void add(DesiredState.Server server, InetAddress address, Turns phases, DesiredState.Pool pool) {
         add.add(new AddServer(
                 server.ref(), address, server.port(), server.initialWeight(), server.backup(), ServerOptions.PLAIN));
-        turns.prepare.add(new EnableHealth(server.ref()));
+        phases.prepare.add(new EnableHealth(server.ref()));
         if (server.ready()) {
             if (!server.weight().equals(server.initialWeight())) {
-                turns.prepare.add(new SetWeight(server.ref(), server.weight()));
+                phases.prepare.add(new SetWeight(server.ref(), server.weight()));
             }
             if (pool.handWritten()) {
-                UserServerCommands.comeIn(server.ref(), turns.in);
+                UserServerCommands.comeIn(server.ref(), phases.in);
             } else {
-                turns.in.add(new SetState(server.ref(), Admin.READY));
+                phases.in.add(new SetState(server.ref(), Admin.READY));
             }
         } else if (server.admin() == Admin.DRAIN) {
-            turns.in.add(new SetState(server.ref(), Admin.DRAIN));
+            phases.in.add(new SetState(server.ref(), Admin.DRAIN));
         }
     }
 
-    private void change(DesiredState.Server server, ServerState now, Turns turns, DesiredState.Pool pool) {
+    private void change(DesiredState.Server server, ServerState now, Turns phases, DesiredState.Pool pool) {
         if (isListedAgain(server, now) && !pool.exclusive()) {
             return;
         }
-        // Where the user's own server goes to another port it goes by a way of its own, such as a tunnel.
+        // A hand-written server with another port takes its own route, such as a tunnel, so its address stays.
         server.address()
                 .filter(address -> !now.address().equals(Optional.of(address)) || now.port() != server.port())
                 .filter(address -> !pool.handWritten() || now.port() == server.port())
-                .ifPresent(address -> turns.prepare.add(new SetAddress(server.ref(), address, server.port())));
-        // Only those that we added: an operator's "disable health" on his own server stands.
+                .ifPresent(address -> phases.prepare.add(new SetAddress(server.ref(), address, server.port())));
+        // Checks are enabled only on servers that we added; an operator's "disable health" on other servers stands.
         if (now.checkConfigured()
                 && !now.checkEnabled()
                 && ServerMapping.isOurs(server.ref().server())
                 && !pool.handWritten()) {
-            turns.prepare.add(new EnableHealth(server.ref()));
+            phases.prepare.add(new EnableHealth(server.ref()));
         }
         if (pool.handWritten() && !pool.exclusive()) {
-            handWritten(server, now, turns);
+            handWritten(server, now, phases);
         } else if (server.ready()) {
-            ready(server, now, turns, pool);
+            ready(server, now, phases, pool);
         } else if (now.admin() != server.admin()) {
-            turns.out.add(new SetState(server.ref(), server.admin()));
+            phases.out.add(new SetState(server.ref(), server.admin()));
         }
     }
 
-    /** A server that {@link #drain} has left so keeps its sessions until its first check decides. */
+    /** Returns true if a server that {@link #drain} took out is listed again. It stays so until its first check. */
     private static boolean isListedAgain(DesiredState.Server server, ServerState now) {
         return server.is(Caveat.UNCHECKED)
                 && now.admin() == Admin.DRAIN
@@ -159,38 +158,39 @@ final class ServerDiff {
                 && !now.checkEnabled();
     }
 
-    private void handWritten(DesiredState.Server server, ServerState now, Turns turns) {
+    private void handWritten(DesiredState.Server server, ServerState now, Turns phases) {
         if (!server.ready()) {
-            handWritten.out(server, now, turns.out);
+            handWritten.out(server, now, phases.out);
             return;
         }
-        handWritten.ready(server, now, turns.in);
+        handWritten.ready(server, now, phases.in);
         weight(server, now)
                 .filter(command ->
-                        quirks.touched().mayWeigh(now, server.weight().value()))
-                .ifPresent(lowers(server, now) ? turns.out::add : turns.prepare::add);
+                        limits.touched().mayWeigh(now, server.weight().value()))
+                .ifPresent(lowers(server, now) ? phases.out::add : phases.prepare::add);
     }
 
-    private void ready(DesiredState.Server server, ServerState now, Turns turns, DesiredState.Pool pool) {
+    private void ready(DesiredState.Server server, ServerState now, Turns phases, DesiredState.Pool pool) {
         boolean comesIn = now.admin() != Admin.READY;
         boolean goesOut = lowers(server, now) && !comesIn && !pool.exclusive();
-        weight(server, now).ifPresent(goesOut ? turns.out::add : turns.prepare::add);
+        weight(server, now).ifPresent(goesOut ? phases.out::add : phases.prepare::add);
         if (comesIn) {
-            turns.in.add(new SetState(server.ref(), Admin.READY));
+            phases.in.add(new SetState(server.ref(), Admin.READY));
         }
-        // From maint it comes back as up; from drain, or while ready, its check's verdict holds.
+        // A server comes back from maint as up; after a drain, or while it is ready, the result of HAProxy's check
+        // holds.
         boolean checkedDown =
                 now.checkedDown() || (now.admin() == Admin.DRAIN && now.operational() == 0 && now.checkConfigured());
         if (checkedDown
                 && !pool.handWritten()
                 && !server.is(Caveat.AS_IF_UP)
-                && quirks.mayForceUp().test(server.ref())) {
-            turns.last.add(new HealthUp(server.ref()));
+                && limits.mayForceUp().test(server.ref())) {
+            phases.last.add(new HealthUp(server.ref()));
         }
     }
 
     private Optional<Command> weight(DesiredState.Server server, ServerState now) {
-        if (quirks.fixedWeights().contains(server.ref().backend())) {
+        if (limits.fixedWeights().contains(server.ref().backend())) {
             boolean full = server.weight().value() > 0;
             return now.weight() == (full ? now.initialWeight() : 0)
                     ? Optional.empty()
@@ -208,7 +208,7 @@ final class ServerDiff {
     private void remove(ServerState now, List<Command> out, DesiredState.Pool pool) {
         if (now.admin() == Admin.MAINT) {
             delete.add(new DeleteServer(now.ref()));
-        } else if (pool.exclusive() || quirks.drained().test(now.ref())) {
+        } else if (pool.exclusive() || limits.drained().test(now.ref())) {
             out.add(new SetState(now.ref(), Admin.MAINT));
             if (!pool.exclusive()) {
                 out.add(new ShutSessions(now.ref()));

@@ -25,14 +25,14 @@ record ServerMapping(Map<ServiceName, String> backends, Map<BackendId, ServerRef
     private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
 
     ServerMapping {
-        // Not Map.copyOf, for the reason in ActualState.
+        // Map.copyOf is avoided: numbered names have consecutive hashes, which make its linear probing slow.
         backends = Collections.unmodifiableMap(new HashMap<>(backends));
         servers = Collections.unmodifiableMap(new HashMap<>(servers));
     }
 
     /**
-     * The servers that the registry no longer lists and that bear a name of our making ({@code host:port}), by bound
-     * backend, the companion for edges included. Others in these are the operator's own, and left alone.
+     * Returns, by HAProxy backend ({@code :edge} included), the servers that have a name of ours ({@code host:port})
+     * and that the registry no longer lists. Servers with other names are the operator's, and are left alone.
      */
     Map<String, List<ServerRef>> surplus(ActualState actual) {
         Set<String> driven = new HashSet<>(backends.values());

@@ -25,16 +25,16 @@ import org.bolabaden.outrider.registry.ServiceName;
 /**
  * Finds the {@link ServerMapping}, so that an operator's existing haproxy.cfg is adopted as it is. Pure.
  *
- * <p>A service takes the backend of exactly its name; else one of its name but for decoration; else the only one all of
- * whose servers are its backends and nobody else's. A backend takes the server of exactly its name; else the one that
- * it had (its address may have moved since); else the one that goes where it is; else the one named after its host. What a
- * better rule has claimed for one is not given to another by a weaker one.
+ * <p>A service takes the HAProxy backend with exactly its name; else one whose name only adds a usual prefix or suffix;
+ * else the only one whose servers all belong to this service alone. A registry backend takes the server with exactly
+ * its name; else the server that it had before (its address may have moved); else the server with its address; else the
+ * server named after its host. A weaker rule never takes what a stronger rule has matched.
  *
- * <p>When two backends fit a service, none is taken. There is no mapping to write down, which would be one more thing
- * to keep true.
+ * <p>When the servers of two backends fit a service, neither is taken. The mapping cannot be configured, since that
+ * would be one more thing to keep up to date.
  */
 final class ServerMatcher {
-    // How operators dress up a service's name when they name its backend: be_redis-main, redis_main_back.
+    // The prefixes and suffixes that operators add to a service's name for its backend: be_redis-main, redis_main_back.
     private static final List<String> PREFIXES = List.of("be-", "bk-", "backend-");
     private static final List<String> SUFFIXES = List.of("-back", "-backend", "-servers", "-be", "-bk");
 
@@ -45,7 +45,7 @@ final class ServerMatcher {
     private final ServerMapping previous;
     private final Map<ServiceName, String> backends = new LinkedHashMap<>();
     private final Map<BackendId, ServerRef> servers = new LinkedHashMap<>();
-    /** Backends by name, and servers. */
+    /** The HAProxy backends (by name) and servers that are matched already. */
     private final Set<Object> claimed = new HashSet<>();
 
     /** Where a server connects to: an address or a host name, and a port. */
@@ -67,10 +67,10 @@ final class ServerMatcher {
     }
 
     /**
-     * Binds.
+     * Matches the registry's services and backends to HAProxy's backends and servers.
      *
-     * @param addresses where a backend is reached now, without looking anything up
-     * @param previous the binding before this one; what still exists of it is kept
+     * @param addresses gives a backend's present address, without a lookup
+     * @param previous the previous mapping, which is kept as far as its servers still exist
      */
     static ServerMapping bind(
             Collection<Service> services,
@@ -149,7 +149,7 @@ final class ServerMatcher {
         });
     }
 
-    /** The service that has a backend at each of these servers, where no other has one. Thousands may share a place. */
+    /** Returns the one service that alone has a backend at each of these servers. Thousands may share an address. */
     private static Optional<ServiceName> onlyOwner(List<ServerState> servers, Map<Place, Set<ServiceName>> owners) {
         Set<ServiceName> found = new HashSet<>();
         for (ServerState server : servers) {
@@ -172,7 +172,7 @@ final class ServerMatcher {
                 backend -> Stream.ofNullable(previous.servers().get(backend.id()))
                         .filter(before -> before.backend().equals(name)));
         if (wanted.stream().allMatch(backend -> servers.containsKey(backend.id()))) {
-            // Nearly always, and a pool may have thousands.
+            // Nearly always all servers are matched by now, which saves indexing a pool of thousands.
             return;
         }
         Map<Object, List<ServerRef>> index = new HashMap<>();
@@ -227,7 +227,7 @@ final class ServerMatcher {
         return dot < 0 || HostName.isAddress(host) ? host : host.substring(0, dot);
     }
 
-    /** The services' names, plain, that this backend's name could mean. */
+    /** Returns the normalised service names that this backend's name could stand for. */
     private static Set<String> meanings(String backend) {
         String name = plain(backend);
         Set<String> forms = new LinkedHashSet<>(Set.of(name));
@@ -240,7 +240,7 @@ final class ServerMatcher {
         return forms;
     }
 
-    /** The name without case and with one separator. */
+    /** Normalises a name to lower case, with '-' as the only separator. */
     private static String plain(String name) {
         return lower(name).replace('.', '-').replace('_', '-');
     }

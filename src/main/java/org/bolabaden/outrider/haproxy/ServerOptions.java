@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How a server of haproxy.cfg is reached and checked: the options of its line, those of {@code default-server} in front.
- * Pure.
+ * The options that say how a server of haproxy.cfg is reached and checked: those of {@code default-server}, then those
+ * of its own line. Pure.
  *
- * <p>Left out is what {@code add server} neither takes nor needs: how the name is looked up (an added server has an
- * address), the weight, the state and the number.
+ * <p>Options that {@code add server} neither takes nor needs are left out: name resolution (an added server has an
+ * address), the weight, the state and the id.
  *
- * @param arguments of each option, by its name; one that is said again replaces the earlier one, as for HAProxy
+ * @param arguments each option's arguments, by its name; a repeated option replaces the earlier one, as in HAProxy
  */
 record ServerOptions(Map<String, List<String>> arguments) {
     private static final Set<String> WITH_ARGUMENT = Set.of("""
@@ -32,21 +32,21 @@ record ServerOptions(Map<String, List<String>> arguments) {
     private static final Set<String> NOT_NEEDED =
             Set.of("init-addr resolvers resolve-prefer resolve-net resolve-opts weight id guid disabled enabled stick"
                     .split(" "));
-    // What is on unless it is switched off; any other "no-…" takes back what default-server says.
+    // These options switch off a feature that is on by default; any other "no-…" cancels an option of default-server.
     private static final Set<String> OFF = Set.of(
             "no-ssl-reuse no-tls-tickets no-renegotiate no-sslv3 no-tlsv10 no-tlsv11 no-tlsv12 no-tlsv13".split(" "));
-    // Spaces, ';' and quotes would have to be escaped, in another way by version; '$' stands for a variable of
-    // HAProxy's.
+    // The characters that are safe on the runtime socket. Spaces, ';' and quotes need escapes that differ by version,
+    // and '$' starts a variable.
     private static final Pattern SAYABLE = Pattern.compile("[A-Za-z0-9_.:/@,()%\\[\\]=+*{}?~^!&|-]+");
 
-    /** Reached plainly, with HAProxy's own check: the net beneath us, so slow. */
+    /** The options of a plain server. HAProxy's own check is slow, because it is only a safety net beneath ours. */
     static final ServerOptions PLAIN = of(List.of("check", "inter", "10s", "fall", "3", "rise", "2"));
 
     ServerOptions {
         arguments = Collections.unmodifiableMap(new LinkedHashMap<>(arguments));
     }
 
-    /** Reads the words behind the address; those of {@code default-server} come first. */
+    /** Parses the words after a server's address; those of {@code default-server} must come first. */
     static ServerOptions of(List<String> words) {
         Map<String, List<String>> options = new LinkedHashMap<>();
         for (int i = 0; i < words.size(); i++) {
@@ -67,7 +67,7 @@ record ServerOptions(Map<String, List<String>> arguments) {
         }
     }
 
-    /** One option as a line has it, such as {@code maxconn 100}; it is there. */
+    /** Returns an option of this server as haproxy.cfg writes it, such as {@code maxconn 100}. */
     String said(String option) {
         return String.join(
                 " ",
@@ -85,14 +85,14 @@ record ServerOptions(Map<String, List<String>> arguments) {
         return new ServerOptions(others);
     }
 
-    /** The same with another value of one option, if it has that. */
+    /** Returns a copy with the option's value changed, if the option is present. */
     ServerOptions with(String option, UnaryOperator<String> value) {
         Map<String, List<String>> changed = new LinkedHashMap<>(arguments);
         changed.computeIfPresent(option, (name, old) -> old.stream().map(value).toList());
         return new ServerOptions(changed);
     }
 
-    /** Whether the runtime socket can be told them as they stand. */
+    /** Returns true if all options can be sent over the runtime socket without escaping. */
     boolean sayable() {
         return arguments.entrySet().stream()
                 .allMatch(option -> SAYABLE.matcher(option.getKey()).matches()
@@ -100,7 +100,7 @@ record ServerOptions(Map<String, List<String>> arguments) {
                                 .allMatch(value -> SAYABLE.matcher(value).matches()));
     }
 
-    /** As a line of haproxy.cfg has them. */
+    /** Returns the options as a server line of haproxy.cfg has them. */
     @Override
     public String toString() {
         return arguments.keySet().stream().map(this::said).collect(Collectors.joining(" "));

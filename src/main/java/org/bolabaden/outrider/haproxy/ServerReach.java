@@ -2,16 +2,16 @@ package org.bolabaden.outrider.haproxy;
 
 /** How a server that HAProxy lacks would be reached. */
 sealed interface ServerReach {
-    /** The options that its line would have in haproxy.cfg, as far as they are known. */
+    /** Returns the options that the server's line would have in haproxy.cfg, as far as they are known. */
     ServerOptions options();
 
-    /** Like its neighbours, so that it can be added at run time. */
+    /** The server is reached like its neighbours, so it can be added at run time. */
     record Known(ServerOptions options) implements ServerReach {}
 
     /**
-     * Perhaps otherwise than its neighbours, so that it is for the operator to write down.
+     * The server may need other options than its neighbours, so the operator must write it into haproxy.cfg.
      *
-     * @param why what is not known
+     * @param why what is uncertain
      */
     record Unknown(String why, ServerOptions options) implements ServerReach {}
 }

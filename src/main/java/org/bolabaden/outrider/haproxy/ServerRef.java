@@ -11,8 +11,8 @@ import org.bolabaden.outrider.registry.BackendId;
  * @param server the server's name; the same characters
  */
 public record ServerRef(String backend, String server) {
-    // HAProxy's own rule for names (a host of 253, a colon and a port fit). It also keeps ';', spaces and line breaks
-    // out of a command line.
+    // Names follow HAProxy's own rule, and fit a host of 253 characters with a port. The rule also keeps ';', spaces
+    // and line breaks out of commands.
     private static final int LONGEST = 300;
     private static final String SIGNS = "_.:-";
 
@@ -39,7 +39,7 @@ public record ServerRef(String backend, String server) {
         return !name.isEmpty() && name.length() <= LONGEST;
     }
 
-    /** The event of this server, under its name in the registry if it has one there. */
+    /** Labels the event with this server, under its name in the registry if it has one. */
     Event in(Event event, Optional<BackendId> registered) {
         return registered
                 .map(known -> event.service(known.service()).backend(known.endpoint()))

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.registry.HostName;
 
 /**
- * What one server is now, from {@code show servers state}.
+ * The present state of one HAProxy server, from {@code show servers state}.
  *
  * @param ref its name
  * @param address where it connects to; empty: not resolved, or not an IP server
@@ -16,12 +16,12 @@ import org.bolabaden.outrider.registry.HostName;
  * @param operational 0 down, 1 starting, 2 up, 3 stopping
  * @param adminBits 1 forced maint, 2 inherited maint, 4 {@code disabled} in the file, 8 forced drain, 16 inherited
  *     drain, 32 maint because its name does not resolve
- * @param weight the weight that counts, 0 to 256
+ * @param weight the effective weight, 0 to 256
  * @param initialWeight the weight of the file, 0 to 256
  * @param fqdn the host name of the file; empty: an address stands there
  * @param checkBits 2 a check is configured, 4 it is enabled, 8 paused
- * @param agentBits the same of its agent-check
- * @param checkPort which port the check asks; 0: the one that sessions go to
+ * @param agentBits the same bits for its agent-check
+ * @param checkPort which port the check asks; 0: the port that sessions go to
  */
 public record ServerState(
         ServerRef ref,
@@ -46,8 +46,8 @@ public record ServerState(
     private static final int ANY_MAINT_OR_DRAIN = 1 | 2 | 8 | 16 | 32;
 
     /**
-     * The state that an operator, or we, asked for. Bit 4 tells only what the file said and stays after
-     * {@code state ready}; the inherited ones are not ours to change.
+     * Returns the administrative state that an operator or Outrider set. Bit 4 only records the file's {@code disabled}
+     * and stays after {@code state ready}; the inherited bits are not ours to change.
      */
     public Admin admin() {
         if ((adminBits & FORCED_MAINT) != 0) {
@@ -56,52 +56,49 @@ public record ServerState(
         return (adminBits & FORCED_DRAIN) != 0 ? Admin.DRAIN : Admin.READY;
     }
 
-    /** Whether new sessions may go to it: ready, up, and with a share. */
+    /** Returns true if the server can get new sessions: it is ready, up, and has a weight. */
     public boolean serving() {
         return (adminBits & ANY_MAINT_OR_DRAIN) == 0 && operational != 0 && weight > 0;
     }
 
-    /** Whether it is up but takes no new sessions, since it told its check so ({@code disable-on-404}): {@code NOLB}. */
+    /** Returns true if the server is up but asked for no new sessions through {@code disable-on-404} ({@code NOLB}). */
     boolean stopping() {
         return operational == STOPPING;
     }
 
-    /** Whether it is in maintenance, for whatever reason. */
+    /** Returns true if the server is in maintenance, for whatever reason. */
     boolean inMaintenance() {
         return (adminBits & (FORCED_MAINT | INHERITED_MAINT | UNRESOLVED)) != 0;
     }
 
-    /** Why it is in maintenance, if nobody asked for that. */
+    /** Returns why the server is in maintenance, or an empty string if a command or its file put it there. */
     String whoSaidMaintenance() {
         return (adminBits & FORCED_MAINT) != 0
                 ? ""
                 : (adminBits & UNRESOLVED) != 0 ? ": its name does not resolve there" : ": it follows another server";
     }
 
-    /** Whether it is drained, by itself or with the one that it tracks. */
+    /** Returns true if the server is drained, directly or through a server that it tracks. */
     boolean draining() {
         return (adminBits & (FORCED_DRAIN | INHERITED_DRAIN)) != 0;
     }
 
-    /** Whether HAProxy's own check holds it for dead, though nobody took it out. */
+    /** Returns true if HAProxy's own check holds the server down, and it is neither drained nor in maintenance. */
     boolean checkedDown() {
         return operational == 0 && (adminBits & ANY_MAINT_OR_DRAIN) == 0 && checkConfigured();
     }
 
-    /**
-     * Whether it was marked down by hand and no check looks whether that is so: how we take out a server of a backend that
-     * the user wrote himself.
-     */
+    /** Returns true if the server is down with its checks paused, which is how we take out a hand-written server. */
     boolean markedDown() {
         return operational == 0 && (adminBits & ANY_MAINT_OR_DRAIN) == 0 && !checkEnabled() && !agentEnabled();
     }
 
-    /** Whether its file has it in maintenance from the start. */
+    /** Returns true if haproxy.cfg declares the server as {@code disabled}. */
     boolean disabledInFile() {
         return (adminBits & DISABLED_IN_FILE) != 0;
     }
 
-    /** Whether its check asks where sessions go. */
+    /** Returns true if the server's check uses the port that its sessions go to. */
     boolean checkedWhereItServes() {
         return checkPort == 0 || checkPort == port;
     }
@@ -122,7 +119,7 @@ public record ServerState(
         return (checkBits & 4) != 0;
     }
 
-    /** Reads the table, whole or of one backend. */
+    /** Parses the answer to {@code show servers state}, for all backends or for one. */
     static List<ServerState> parse(String answer) throws UnreadableReplyException {
         if (!answer.startsWith(VERSION)) {
             throw new UnreadableReplyException("version 1 of 'show servers state'", answer);

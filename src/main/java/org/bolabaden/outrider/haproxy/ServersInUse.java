@@ -10,33 +10,34 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Service;
 
 /**
- * What the running HAProxy serves as we meet it, so that nothing is taken out merely because we started. Pure.
+ * The backends that HAProxy serves when it first answers, so that none is taken out merely because Outrider started.
+ * Pure.
  *
- * <p>HAProxy's own word is enough, sessions or none: what is ready there was put there by an operator, by its file or by
- * the Outrider before us, and is the last truth there is. Who has not been judged by then is {@code disabled} in the files
- * that we render, and in maintenance over the runtime socket.
+ * <p>HAProxy's state is trusted, with or without sessions: an operator, its file or an earlier Outrider process made
+ * these servers ready, and nothing newer is known. A backend without a verdict is {@code disabled} in the files that we
+ * render, and in maintenance over the runtime socket.
  *
- * @param serving the backends that HAProxy has as ready, up and with a weight, at the registry's port, each with the address
- *     that its sessions go to. A server at another port is not this backend, whatever its name: it waits for a passed check
+ * @param serving the backends that HAProxy has ready, up and with a weight at the registry's port, each with its
+ *     address. A server at another port is not this backend, whatever its name, and waits for a passed check.
  */
 public record ServersInUse(Map<BackendId, InetAddress> serving) {
     public ServersInUse {
         serving = Map.copyOf(serving);
     }
 
-    /** Finds the registry's backends in what HAProxy is; no name is looked up. */
+    /** Finds the registry's backends among HAProxy's serving servers, without looking up any name. */
     public static ServersInUse of(ActualState actual, Collection<Service> services) {
-        ServerMapping binding = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
+        ServerMapping mapping = ServerMatcher.bind(services, ServerMatcher::literal, actual, ServerMapping.NONE);
         Map<BackendId, InetAddress> serving = new LinkedHashMap<>();
         services.stream()
                 .flatMap(service -> service.backends().stream())
                 .forEach(backend ->
-                        target(backend, binding, actual).ifPresent(address -> serving.put(backend.id(), address)));
+                        target(backend, mapping, actual).ifPresent(address -> serving.put(backend.id(), address)));
         return new ServersInUse(serving);
     }
 
-    private static Optional<InetAddress> target(Backend backend, ServerMapping binding, ActualState actual) {
-        return Optional.ofNullable(binding.servers().get(backend.id()))
+    private static Optional<InetAddress> target(Backend backend, ServerMapping mapping, ActualState actual) {
+        return Optional.ofNullable(mapping.servers().get(backend.id()))
                 .flatMap(actual::server)
                 .filter(server ->
                         server.serving() && server.port() == backend.address().port())

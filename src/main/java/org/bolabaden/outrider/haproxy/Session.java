@@ -4,18 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A session that has a way to a server, or is making one, as {@code show sess} tells it.
+ * A session that is connected or connecting to a server, as {@code show sess} lists it.
  *
- * @param id HAProxy's name for it, an address in its memory: once the session has ended another one may have it
- * @param server where it goes
+ * @param id HAProxy's id of the session, a memory address that a later session may reuse
  */
 record Session(String id, ServerRef server) {
-    // The state of the side towards the server, the same number in 2.6, 3.0 and 3.2. 3.0.11 keeps a session that was
-    // cut
-    // while it was connecting for good, with this side closed.
+    // The "closed" state of a session's server side, the same in HAProxy 2.6, 3.0 and 3.2. Version 3.0.11 keeps a
+    // session that was cut while connecting in this state for good.
     private static final String CLOSED = "10";
 
-    /** The sessions of one worker; those that go to no server, or no longer, are left out. */
+    /** Parses one worker's sessions, leaving out those without an open connection to a server. */
     static List<Session> parse(String answer) {
         List<Session> sessions = new ArrayList<>();
         answer.lines().forEach(line -> {

@@ -8,23 +8,23 @@ import java.util.Set;
 import org.bolabaden.outrider.registry.BackendId;
 
 /**
- * Counts the sessions that backends have in HAProxy, in workers that a reload left behind too, whenever it is asked.
+ * Counts on demand the sessions that backends have in HAProxy, including the workers that a reload left behind.
  *
- * @param socket the present worker's
- * @param master knows the old workers; empty: theirs are not counted
- * @param applier knows which of HAProxy's servers is whose
+ * @param socket the current worker's runtime API
+ * @param master knows the old workers; if empty, their sessions are not counted
+ * @param applier knows which backend each of HAProxy's servers stands for
  */
 public record SessionCount(RuntimeSocket socket, Optional<MasterSocket> master, RuntimeApplier applier) {
     /**
-     * What one backend's server has to do.
+     * The load of one backend's server.
      *
-     * @param sessions open now, in all workers
-     * @param serving whether new ones may go to it
+     * @param sessions the sessions that are open now, in all workers
+     * @param serving whether the server can get new sessions
      */
     public record Busy(long sessions, boolean serving) {}
 
     /**
-     * Asks HAProxy about these now; of a backend that has no server there nothing is told.
+     * Asks HAProxy for the load of these backends. A backend without a server in HAProxy is left out.
      *
      * @throws IOException when the present worker, the master or an old worker does not answer in time
      */

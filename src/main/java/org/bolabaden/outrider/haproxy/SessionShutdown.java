@@ -18,19 +18,19 @@ import org.bolabaden.outrider.sentinel.Failover;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the servers of exclusive pools that are not offered free of sessions, in the current worker and in old ones, from
- * a thread of its own. Level-triggered: after a switch and a reload it looks many times, then every two seconds. While
- * there is no exclusive pool it does nothing.
+ * Cuts the sessions to all servers of a single-primary pool but the offered one, in the current worker and in old
+ * workers. It runs on its own thread, and looks often after a switch or a reload, then every two seconds. Without such
+ * a pool it does nothing.
  *
- * <p>The applier shuts a server's sessions with the very line that takes it out; this is for those that it cannot reach
- * or that end late. Stopping it changes nothing in HAProxy.
+ * <p>The applier shuts a server's sessions in the same line that takes the server out; this class handles the sessions
+ * that the applier cannot reach or that end late. Stopping it changes nothing in HAProxy.
  */
 public final class SessionShutdown implements SinglePrimaryListener, Stage {
-    // A second for each old worker that does not answer.
+    // A turn can take a second for each old worker that does not answer.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
     private static final long LONGEST_REST = Duration.ofSeconds(30).toNanos();
     private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);
-    private static final String NOBODY = "none";
+    private static final String NO_SERVER = "none";
 
     private final CurrentWorker current;
     private final OldWorkerSessions old;
@@ -40,19 +40,19 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
     private final Ticker ticks;
     private final Worker worker;
     private final Object lock = new Object();
-    private final SessionShutdownSchedule cuts = new SessionShutdownSchedule();
-    // Guarded by the lock; one a service at the most.
-    private final Map<ServiceName, Untold> untold = new LinkedHashMap<>();
+    private final SessionShutdownSchedule schedule = new SessionShutdownSchedule();
+    // The switches that are not reported yet, at most one for each service. Guarded by the lock.
+    private final Map<ServiceName, Untold> unreported = new LinkedHashMap<>();
 
-    /** A switch that HAProxy was read to have made, while sessions in old workers may go on for some milliseconds. */
+    /** A switch that HAProxy has made, but that is not reported while sessions in old workers may still go on. */
     private record Untold(PrimarySwitchDetector.Switch move, long since) {}
 
     /**
-     * A cutter; {@link #start()} begins the work.
+     * Creates the session cutter; {@link #start()} begins the work.
      *
      * @param socket the current worker's runtime API
-     * @param master the master's; empty: old workers cannot be reached, which is told when it matters
-     * @param listener is told on the cutter's thread
+     * @param master the master socket; without it old workers cannot be reached, which is reported when it matters
+     * @param listener is called on the cutter's thread
      */
     SessionShutdown(
             RuntimeSocket socket,
@@ -79,10 +79,10 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
     @Override
     public void wanted(SinglePrimaryBackends pools) {
         synchronized (lock) {
-            if (pools.equals(cuts.pools())) {
+            if (pools.equals(schedule.pools())) {
                 return;
             }
-            cuts.want(pools, ticks.nanos());
+            schedule.want(pools, ticks.nanos());
         }
         worker.wake();
     }
@@ -91,32 +91,34 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
     public void switched(PrimarySwitchDetector.Switch move, Map<ServerRef, Integer> sessions) {
         synchronized (lock) {
             long now = ticks.nanos();
-            move.left().forEach(server -> cuts.left(server, sessions.getOrDefault(server, 0), move.news(), now));
+            move.left().forEach(server -> schedule.left(server, sessions.getOrDefault(server, 0), move.news(), now));
             if (move.news()) {
-                untold.put(move.service(), new Untold(move, now));
-                cuts.checkSoon(now);
+                unreported.put(move.service(), new Untold(move, now));
+                schedule.checkSoon(now);
             }
         }
         worker.wake();
     }
 
-    /** Once a look that began after the switch has shut what lived in old workers: then nothing is sent there any more. */
+    /**
+     * Reports each switch once a later pass has shut the old workers' sessions, so that the old primary gets nothing.
+     */
     private void tellSwitches(long began) {
         List<PrimarySwitchDetector.Switch> moves = new ArrayList<>();
         synchronized (lock) {
-            untold.values().removeIf(one -> one.since() - began <= 0 && moves.add(one.move()));
+            unreported.values().removeIf(one -> one.since() - began <= 0 && moves.add(one.move()));
         }
         moves.forEach(move -> {
-            events.emit(told(move));
+            events.emit(switchEvent(move));
             move.to()
                     .ifPresent(
                             server -> listener.noted(move.service(), Failover.Kind.APPLIED, clock.instant(), server));
         });
     }
 
-    private static Event told(PrimarySwitchDetector.Switch move) {
-        String from = move.from().orElse(NOBODY);
-        String to = move.to().orElse(NOBODY);
+    private static Event switchEvent(PrimarySwitchDetector.Switch move) {
+        String from = move.from().orElse(NO_SERVER);
+        String to = move.to().orElse(NO_SERVER);
         Event event = Event.info("primary_switched")
                 .service(move.service())
                 .change(from, to)
@@ -127,20 +129,20 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
     @Override
     public void reloaded() {
         synchronized (lock) {
-            cuts.checkSoon(ticks.nanos());
+            schedule.checkSoon(ticks.nanos());
         }
         old.reloaded();
         worker.wake();
     }
 
-    /** Looks, if it is due; else tells how long it need not be asked, in nanoseconds. */
+    /** Cuts stale sessions if a pass is due, and returns the nanoseconds to wait before the next turn. */
     long turn() {
         SinglePrimaryBackends pools;
         long wait;
         long began = ticks.nanos();
         synchronized (lock) {
-            pools = cuts.pools();
-            wait = cuts.idle() ? Long.MAX_VALUE : cuts.dueIn(began);
+            pools = schedule.pools();
+            wait = schedule.idle() ? Long.MAX_VALUE : schedule.dueIn(began);
         }
         if (wait > 0) {
             return Math.min(wait, LONGEST_REST);
@@ -148,7 +150,7 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
         SessionShutdownSchedule.Look look = look(pools);
         List<SessionShutdownSchedule.Report> reports;
         synchronized (lock) {
-            reports = cuts.looked(look, began, ticks.nanos());
+            reports = schedule.looked(look, began, ticks.nanos());
         }
         tellSwitches(began);
         reports.forEach(this::tell);
@@ -166,15 +168,17 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
         try {
             return current.cut(Set.copyOf(pools.pools().keySet()), this::stale);
         } catch (IOException gone) {
-            // The applier reports it.
+            // The applier reports that HAProxy does not answer.
             return null;
         }
     }
 
-    /** As of this moment: a server that is offered again while a look is on its way is left alone. */
+    /**
+     * Returns true if the server must have no sessions right now, so that one offered again during a pass is spared.
+     */
     private boolean stale(ServerRef server) {
         synchronized (lock) {
-            return cuts.pools().stale(server);
+            return schedule.pools().stale(server);
         }
     }
 

@@ -12,51 +12,52 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When to look next for sessions to servers that must have none, and what to tell of those that were cut. Pure: the time
- * is an argument; confined to one thread.
+ * Decides when to look next for sessions to servers that must have none, and what to report about those that were cut.
+ * Pure: the time is an argument. Confined to one thread.
  *
- * <p>Established sessions end at once. One that is still connecting ends late by version, and in an old worker it tries
- * again, so after each disturbance (a switch, a reload) the looks follow each other, densely first and ever more sparsely,
- * for as long as a session can go on trying; after that every two seconds, for what was lost or has come another way.
- * A server's cut is told once it has settled: a look that began after the longest connect found nobody left anywhere.
+ * <p>Established sessions end at once. A session that is still connecting ends late in some HAProxy versions, and
+ * retries in an old worker. So after each switch or reload the looks follow each other closely, then ever more
+ * sparsely, for as long as a session can retry. After that there is a look every two seconds, for sessions that were
+ * missed. A server's cut is reported once a look that began after the longest connect has found no session in any
+ * worker.
  */
 final class SessionShutdownSchedule {
-    /** HAProxy's {@code timeout connect} in the files that we render, and half of it. It cannot be read at run time. */
+    /** One and a half times the {@code timeout connect} of the files that we render; HAProxy does not tell its own. */
     static final Duration SETTLED = Duration.ofMillis(750);
-    /** Four attempts of 500 ms each, and as long between them: {@code retries 3}. */
+    /** How long a session can keep connecting: with {@code retries 3}, four attempts of 500 ms, and as long between. */
     static final Duration LIVELY = Duration.ofSeconds(4);
 
     static final Duration SWEEP = Duration.ofSeconds(2);
-    /** When an operator is told that sessions are still there. */
+    /** The operator is warned if sessions are still there after this time. */
     static final Duration PATIENCE = Duration.ofSeconds(10);
-    /** What is found again and again without a switch is told once in that time. */
+    /** Sessions that keep appearing without a switch are reported once in this time. */
     static final Duration QUIET = Duration.ofMinutes(1);
 
     private static final long SHORTEST_GAP = Duration.ofMillis(5).toNanos();
     private static final long LONGEST_GAP = Duration.ofMillis(250).toNanos();
-    // The gaps grow with the time since the disturbance: 5 ms, then a quarter of it.
+    // The gap between looks is a quarter of the time since the switch or reload, and at least 5 ms.
     private static final int GROWTH = 4;
-    // A look costs HAProxy time that grows with its sessions: a tenth of a worker's time while it matters, else a
-    // hundredth.
+    // A look costs HAProxy time that grows with its sessions. Looks may take a tenth of a worker's time after a switch
+    // or reload, else a hundredth.
     private static final int LIVELY_SHARE = 10;
     private static final int SWEEP_SHARE = 100;
-    // A look takes long, too, when somebody does not answer: that must not put off the others.
+    // The gap is bounded, because a silent worker also makes a look slow and must not delay the other workers' looks.
     private static final long LONGEST_LIVELY_GAP = Duration.ofMillis(500).toNanos();
     private static final long LONGEST_SWEEP_GAP = Duration.ofSeconds(10).toNanos();
 
     private final Map<ServerRef, Episode> episodes = new LinkedHashMap<>();
-    private final Map<ServerRef, Long> toldAt = new HashMap<>();
+    private final Map<ServerRef, Long> reportedAt = new HashMap<>();
     private SinglePrimaryBackends pools = SinglePrimaryBackends.NONE;
     private boolean lively;
     private long disturbedAt;
     private long nextAt;
 
     /**
-     * What one look at all workers found, and had shut.
+     * The sessions that one look at all workers found and shut.
      *
-     * @param current sessions in the current worker by server; none is left out
-     * @param old sessions in old workers by server, by names that are never used again
-     * @param whole whether every worker that could have some was asked
+     * @param current the number of sessions in the current worker, for each server that has some
+     * @param old the sessions in old workers by server, under names that are never reused
+     * @param whole whether every worker that could have sessions was asked
      */
     record Look(Map<ServerRef, Integer> current, Map<ServerRef, Set<String>> old, boolean whole) {
         int left(ServerRef server) {
@@ -65,16 +66,16 @@ final class SessionShutdownSchedule {
         }
     }
 
-    /** Something to tell. */
+    /** A result of cutting one server's sessions, to be logged. */
     sealed interface Report {
         /**
-         * No session is left.
+         * The server has no session left.
          *
          * @param took since the server left, or since its first session was found
          */
         record Done(ServiceName service, String endpoint, int inCurrent, int inOld, Duration took) implements Report {}
 
-        /** Sessions are left, though they have been cut for a while, or nobody can tell. */
+        /** The server still has sessions after they were cut for a while, or not every worker answers. */
         record Late(ServiceName service, String endpoint, int left, boolean whole, Duration since) implements Report {}
     }
 
@@ -102,7 +103,7 @@ final class SessionShutdownSchedule {
         return pools;
     }
 
-    /** From now on these are offered, and no others. */
+    /** Sets the single-primary pools and the servers that they offer from now on. */
     void want(SinglePrimaryBackends next, long now) {
         if (next.equals(pools)) {
             return;
@@ -115,10 +116,10 @@ final class SessionShutdownSchedule {
     }
 
     /**
-     * That server has left, as the current worker was read.
+     * Records that a reading of the current worker showed the server taken out.
      *
-     * @param sessions how many it had there
-     * @param expected whether its cut is to be told even if there was nothing to cut
+     * @param sessions how many sessions it had there
+     * @param expected whether its cut is to be reported even if it had no sessions
      */
     void left(ServerRef server, int sessions, boolean expected, long now) {
         if (pools.stale(server)) {
@@ -130,14 +131,14 @@ final class SessionShutdownSchedule {
         }
     }
 
-    /** Something happened that may have left sessions behind: a reload. */
+    /** Starts frequent looks, because a switch or reload may have left sessions behind. */
     void checkSoon(long now) {
         lively = true;
         disturbedAt = now;
         nextAt = now;
     }
 
-    /** Whether there is anything to look for at all. */
+    /** Returns true if there is no single-primary pool, and so nothing to look for. */
     boolean idle() {
         return pools.isEmpty();
     }
@@ -148,9 +149,9 @@ final class SessionShutdownSchedule {
     }
 
     /**
-     * A look is over.
+     * Records a finished look, schedules the next one, and returns what to report.
      *
-     * @param began when it began
+     * @param began when the look began
      * @param now when it ended
      */
     List<Report> looked(Look look, long began, long now) {
@@ -164,7 +165,7 @@ final class SessionShutdownSchedule {
             }
             return report instanceof Report.Done;
         });
-        toldAt.values().removeIf(at -> now - at >= QUIET.toNanos());
+        reportedAt.values().removeIf(at -> now - at >= QUIET.toNanos());
         schedule(now, now - began);
         return reports;
     }
@@ -172,7 +173,7 @@ final class SessionShutdownSchedule {
     private void note(ServerRef server, long now, int current, Set<String> old) {
         if (pools.stale(server) && (current > 0 || !old.isEmpty())) {
             Episode episode = episode(server, now);
-            // Nobody comes to a server that has left, so the most that was seen at once is how many there were.
+            // A server that was taken out gets no new sessions, so the largest count seen is the total.
             episode.current = Math.max(episode.current, current);
             episode.old.addAll(old);
         }
@@ -203,7 +204,7 @@ final class SessionShutdownSchedule {
         if (episode.expected) {
             return true;
         }
-        return !episode.idle() && toldAt.putIfAbsent(server, now) == null;
+        return !episode.idle() && reportedAt.putIfAbsent(server, now) == null;
     }
 
     private void schedule(long now, long took) {
@@ -214,7 +215,7 @@ final class SessionShutdownSchedule {
                         Math.clamp(elapsed / GROWTH, SHORTEST_GAP, LONGEST_GAP),
                         Math.min(took * LIVELY_SHARE, LONGEST_LIVELY_GAP))
                 : Math.clamp(took * SWEEP_SHARE, SWEEP.toNanos(), LONGEST_SWEEP_GAP);
-        // Whoever disturbed this look is looked for at once.
+        // A switch or reload during this look is followed by another look at once.
         nextAt = disturbedAt - (now - took) > 0 ? now : now + gap;
     }
 }

@@ -11,9 +11,9 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * The pools of which one server may have sessions at the most, in HAProxy's terms. Pure.
+ * The pools in which at most one server may have sessions, in HAProxy's terms. Pure.
  *
- * @param pools by HAProxy's backend
+ * @param pools the pools by HAProxy backend
  */
 record SinglePrimaryBackends(Map<String, Pool> pools) {
     static final SinglePrimaryBackends NONE = new SinglePrimaryBackends(Map.of());
@@ -23,10 +23,9 @@ record SinglePrimaryBackends(Map<String, Pool> pools) {
     }
 
     /**
-     * One of them.
+     * One single-primary pool.
      *
-     * @param service whose
-     * @param endpoints what the registry calls each of its servers
+     * @param endpoints the registry's name for each of its servers
      * @param offered the servers that may have sessions: those that are ready, or those that drain while none is
      */
     record Pool(ServiceName service, Map<String, String> endpoints, Set<String> offered) {
@@ -35,12 +34,12 @@ record SinglePrimaryBackends(Map<String, Pool> pools) {
             offered = Set.copyOf(offered);
         }
 
-        /** Whether it is for us to say who may have sessions to that server: an operator's own is left alone. */
+        /** Returns true if we control the server's sessions; a server that only the operator wrote is left alone. */
         boolean governs(String server) {
             return endpoints.containsKey(server) || ServerMapping.isOurs(server);
         }
 
-        /** What the registry calls the server; one that it no longer lists is called as HAProxy does. */
+        /** Returns the registry's name for the server, or HAProxy's name if the registry no longer lists it. */
         String endpoint(String server) {
             return endpoints.getOrDefault(server, server);
         }
@@ -73,7 +72,7 @@ record SinglePrimaryBackends(Map<String, Pool> pools) {
                 });
     }
 
-    /** Who of an exclusive pool's servers may have sessions. */
+    /** Returns the servers of a single-primary pool that may have sessions. */
     static Set<ServerRef> offered(List<DesiredState.Server> servers) {
         Set<ServerRef> ready = in(Admin.READY, servers);
         return ready.isEmpty() ? in(Admin.DRAIN, servers) : ready;

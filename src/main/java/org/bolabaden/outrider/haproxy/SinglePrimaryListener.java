@@ -2,21 +2,21 @@ package org.bolabaden.outrider.haproxy;
 
 import java.util.Map;
 
-/** Is told by the applier, on its thread, what becomes of the exclusive pools. Must not block. */
+/** Receives the changes in single-primary pools, on the applier's thread. Must not block. */
 interface SinglePrimaryListener {
-    /** Nobody. */
+    /** A listener that ignores everything. */
     SinglePrimaryListener NONE = new SinglePrimaryListener() {};
 
-    /** These shall be offered from now on; HAProxy is about to be told. */
+    /** Called with the servers to offer from now on, before HAProxy gets the commands. */
     default void wanted(SinglePrimaryBackends pools) {}
 
     /**
-     * HAProxy was read to have moved.
+     * Called when a reading of HAProxy shows that a pool has switched.
      *
-     * @param sessions how many each server had that left
+     * @param sessions how many sessions each server had when it was taken out
      */
     default void switched(PrimarySwitchDetector.Switch move, Map<ServerRef, Integer> sessions) {}
 
-    /** Another worker answers where one has answered all the time: the last one is an old worker now. */
+    /** Called when a new worker answers without an outage in between, so that the previous one is now an old worker. */
     default void reloaded() {}
 }

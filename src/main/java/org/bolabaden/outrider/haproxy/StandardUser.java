@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import org.bolabaden.outrider.render.PreviousOutput;
 
 /**
- * Under which user HAProxy's workers run where nobody has said it: that of the package and of the official image, if we
- * have it here and the file lies in a directory of root's, by whom HAProxy is then started. It may as well be started by
- * that very user.
+ * Chooses the user of HAProxy's workers when no file names one. It is {@code haproxy}, as in the package and the
+ * official image, if that user exists here and root owns the file's directory, so that root presumably starts HAProxy.
+ * The setting also works if that very user starts it.
  */
 final class StandardUser {
     private StandardUser() {}
 
-    /** The section that says it, or nothing. */
+    /** Returns a {@code global} section that sets the user and group, or an empty string. */
     static String of(PreviousOutput earlier) {
         boolean known = has("/etc/passwd") && has("/etc/group");
         return known && isRoots(earlier.output()) ? "global\n  user haproxy\n  group haproxy\n" : "";

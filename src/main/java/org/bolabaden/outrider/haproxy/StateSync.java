@@ -23,31 +23,32 @@ import org.bolabaden.outrider.registry.Service;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes one HAProxy match a plan: difference, send, read back, until nothing is left to do or three rounds were not
- * enough. Remembers what cannot be read: the binding, refusals, static algorithms. Confined to the applier's thread.
+ * Makes one HAProxy match a plan: it computes the difference, sends it and reads back, for at most three rounds. It
+ * remembers what cannot be read from HAProxy: the mapping, refusals and static algorithms. Confined to the applier's
+ * thread.
  */
 final class StateSync {
     private static final int ROUNDS = 3;
-    // 3.x carries out a change of address a little after it has answered.
+    // HAProxy 3.x carries out a change of address a little after it has answered.
     private static final long SETTLE_NANOS = 10_000_000;
 
     private final RuntimeSocket socket;
     private final Ticker ticks;
     private final ApplierListener listener;
-    private final RejectedCommands refusals;
-    private final CheckConflicts disputes;
-    private final HaproxyWarnings notices;
+    private final RejectedCommands rejected;
+    private final CheckConflicts conflicts;
+    private final HaproxyWarnings warnings;
     private final ServerAdditions additions;
     private final RemovedServers removed;
-    private final SinglePrimaryListener watch;
+    private final SinglePrimaryListener primaryListener;
     private final PrimarySwitchDetector switches = new PrimarySwitchDetector();
     private final Map<ServerRef, Integer> counted = new HashMap<>();
     private final Set<String> fixedWeights = new HashSet<>();
     private final ProxyChecks checks = new ProxyChecks();
-    private final OwnServerChanges touched;
-    // The table of states does not tell, and the statistics are read only now and then.
+    private final OwnServerChanges changed;
+    // The backup servers that we added. The table of states does not show them, and statistics are read only at times.
     private final Set<ServerRef> addedBackups = new HashSet<>();
-    private ServerMapping binding = ServerMapping.NONE;
+    private ServerMapping mapping = ServerMapping.NONE;
     private @Nullable ActualState actual;
     private @Nullable Plan proven;
     private Map<ServerRef, DesiredState.Server> asProven = Map.of();
@@ -60,36 +61,36 @@ final class StateSync {
             ConfigurationFiles configuration,
             EventSink events,
             ApplierListener listener,
-            SinglePrimaryListener watch,
+            SinglePrimaryListener primaryListener,
             Ticker ticks) {
-        this.touched = new OwnServerChanges(configuration.isRendered());
+        this.changed = new OwnServerChanges(configuration.isRendered());
         this.socket = socket;
         this.ticks = ticks;
         this.listener = listener;
-        this.refusals = new RejectedCommands(events);
-        this.disputes = new CheckConflicts(events);
-        this.notices = new HaproxyWarnings(events);
+        this.rejected = new RejectedCommands(events);
+        this.conflicts = new CheckConflicts(events);
+        this.warnings = new HaproxyWarnings(events);
         this.additions = new ServerAdditions(configuration, events);
         this.removed = new RemovedServers(events);
-        this.watch = watch;
+        this.primaryListener = primaryListener;
     }
 
-    /** The release that ran here before had dead servers in maintenance: what is found there is ours. */
+    /** Notes that the previous release kept dead servers in maintenance, so the maintenance found first is ours. */
     void upgraded() {
         upgraded = true;
     }
 
-    /** What was read last. */
+    /** Returns HAProxy's state as last read. */
     Optional<ActualState> actual() {
         return Optional.ofNullable(actual);
     }
 
-    /** Whose server is whose, as of the last convergence. */
+    /** Returns the mapping of the registry's backends to HAProxy's servers from the last sync. */
     ServerMapping binding() {
-        return binding;
+        return mapping;
     }
 
-    /** Reads everything anew. */
+    /** Reads HAProxy's whole state again. */
     ActualState refresh() throws IOException {
         ActualState now = ActualState.read(socket);
         ActualState before = actual;
@@ -99,51 +100,51 @@ final class StateSync {
         checks.observe(now);
         removed.read(now, ticks.nanos());
         if (upgraded && before == null) {
-            touched.inheritAll(now);
+            changed.inheritAll(now);
             upgraded = false;
         }
-        refusals.retry();
+        rejected.retry();
         additions.retry();
         addedBackups.clear();
         actual = now;
         return now;
     }
 
-    /** The files of the plans up to this number are written and live, or cannot be. */
+    /** Notes that the files of all plans up to this number are live, or have failed. */
     void delivered(long sequence) {
         delivered = sequence;
     }
 
-    /** Which worker answers now; cheap. */
+    /** Asks which worker answers now, which is cheaper than a full reading. */
     WorkerInfo worker() throws IOException {
         return WorkerInfo.parse(socket.ask("show info").getFirst());
     }
 
-    /** Nothing counts as proven until the next pass has shown it: a difference found then is no drift. */
+    /** Forgets the proven plan, so that a difference found in the next pass is not reported as drift. */
     void invalidate() {
         proven = null;
     }
 
     /**
-     * What a convergence came to.
+     * The result of making HAProxy match a plan.
      *
-     * @param commands how many were sent
-     * @param proven whether HAProxy was read to be as planned, refused commands apart
-     * @param refused whether there is such a command
+     * @param commands how many commands were sent
+     * @param proven whether HAProxy matched the plan when read back, apart from refused commands
+     * @param refused whether a command was refused or held back
      */
     record Outcome(int commands, boolean proven, boolean refused) {}
 
-    /** Makes it so. */
+    /** Sends the commands that make HAProxy match the plan, and reads the result back. */
     Outcome converge(Plan plan) throws IOException {
         ActualState found = actual != null ? actual : refresh();
         DesiredState desired = desired(plan, found);
         SinglePrimaryBackends exclusive = SinglePrimaryBackends.of(desired);
-        // Before HAProxy: nobody shall cut what is about to be offered.
-        watch.wanted(exclusive);
+        // The session cutter is told before HAProxy, so that it does not cut the server that is about to be offered.
+        primaryListener.wanted(exclusive);
         counted.clear();
         Outcome outcome = converge(plan, desired, found);
         ActualState now = actual != null ? actual : found;
-        switches.observe(exclusive, found, now).forEach(move -> watch.switched(move, counted));
+        switches.observe(exclusive, found, now).forEach(move -> primaryListener.switched(move, counted));
         return outcome;
     }
 
@@ -154,7 +155,7 @@ final class StateSync {
         for (int round = 0; ; round++) {
             List<Command> todo = todo(plan, desired, state);
             if (round == 0) {
-                disputes.observe(desired, state, plan, ticks.nanos());
+                conflicts.observe(desired, state, plan, ticks.nanos());
                 drift(plan, desired, state, todo);
             }
             if (todo.isEmpty() || round == ROUNDS) {
@@ -182,25 +183,25 @@ final class StateSync {
             services.add(service.service());
             service.servers().forEach(server -> addresses.put(server.backend().id(), server.address()));
         }
-        binding = ServerMatcher.bind(
-                services, backend -> addresses.getOrDefault(backend.id(), Optional.empty()), state, binding);
-        notices.observe(plan, binding, delivered);
-        return DesiredState.of(plan, binding, state, ref -> state.backup(ref) || addedBackups.contains(ref), checks);
+        mapping = ServerMatcher.bind(
+                services, backend -> addresses.getOrDefault(backend.id(), Optional.empty()), state, mapping);
+        warnings.observe(plan, mapping, delivered);
+        return DesiredState.of(plan, mapping, state, ref -> state.backup(ref) || addedBackups.contains(ref), checks);
     }
 
     private List<Command> todo(Plan plan, DesiredState desired, ActualState state) {
         long now = ticks.nanos();
-        touched.inherit(desired, state);
+        changed.inherit(desired, state);
         removed.wanted(desired, now);
-        ObservedLimits quirks = new ObservedLimits(
-                fixedWeights, ref -> disputes.mayOverrule(ref, now), checks::onlyConnect, touched, removed::isDrained);
-        List<Command> difference = ServerDiff.difference(desired, state, quirks);
-        List<Command> todo = new ArrayList<>(additions.completed(difference, plan, binding, state, delivered));
+        ObservedLimits limits = new ObservedLimits(
+                fixedWeights, ref -> conflicts.mayOverrule(ref, now), checks::onlyConnect, changed, removed::isDrained);
+        List<Command> difference = ServerDiff.difference(desired, state, limits);
+        List<Command> todo = new ArrayList<>(additions.completed(difference, plan, mapping, state, delivered));
         Set<ServerRef> absent = new HashSet<>();
         todo.stream()
-                .filter(command -> command instanceof AddServer && refusals.holds(command))
+                .filter(command -> command instanceof AddServer && rejected.holds(command))
                 .forEach(command -> absent.add(command.server()));
-        boolean held = todo.removeIf(command -> refusals.holds(command) || absent.contains(command.server()));
+        boolean held = todo.removeIf(command -> rejected.holds(command) || absent.contains(command.server()));
         refused = held || additions.held();
         return additions.sparing(absent, todo);
     }
@@ -210,16 +211,16 @@ final class StateSync {
             return;
         }
         List<Command> drifted = todo.stream()
-                .filter(command -> command.setting() && !refusals.known(command) && !follows(command, desired))
+                .filter(command -> command.setting() && !rejected.known(command) && !follows(command, desired))
                 .filter(command -> !removed.isDrained(command.server()))
                 .toList();
         if (!drifted.isEmpty()) {
             listener.drift(drifted.size());
-            notices.drift(drifted, desired, state);
+            warnings.drift(drifted, desired, state);
         }
     }
 
-    /** Whether it only gives a server another weight because HAProxy has found others up or down since. */
+    /** Returns true if the command only adjusts a weight because HAProxy has since found other servers up or down. */
     private boolean follows(Command command, DesiredState desired) {
         DesiredState.Server before = asProven.get(command.server());
         DesiredState.Server now = desired.byRef().get(command.server());
@@ -259,10 +260,10 @@ final class StateSync {
     }
 
     private void accepted(Command command, String text) throws UnreadableReplyException {
-        refusals.accepted(command);
-        touched.accepted(command);
+        rejected.accepted(command);
+        changed.accepted(command);
         if (command instanceof HealthUp) {
-            disputes.overruled(command.server(), ticks.nanos());
+            conflicts.overruled(command.server(), ticks.nanos());
         } else if (command instanceof AddServer add && add.backup()) {
             addedBackups.add(add.server());
         } else if (command instanceof CountSessions) {
@@ -271,7 +272,7 @@ final class StateSync {
         }
     }
 
-    /** As last read, for a backend that a frontend's name hides. */
+    /** Returns the session counts of the last full reading, for a backend that a frontend of the same name hides. */
     private Map<ServerRef, Integer> lastCounted(String backend) {
         Map<ServerRef, Integer> sessions = new HashMap<>();
         if (actual != null) {
@@ -286,25 +287,25 @@ final class StateSync {
 
     private void refused(Command command, String text, Set<ServerRef> absent) {
         if (command instanceof SetWeight && text.contains("static LB algorithm")) {
-            // The next round says it in per cent.
+            // The next round sends the weight as a percentage.
             fixedWeights.add(command.server().backend());
             return;
         }
-        refusals.refused(command, text);
+        rejected.refused(command, text);
         if (command instanceof AddServer) {
             absent.add(command.server());
         }
     }
 
     private ActualState readBack(ActualState before, List<Command> sent) throws IOException {
-        Set<String> touched = new LinkedHashSet<>();
-        sent.forEach(command -> touched.add(command.server().backend()));
-        boolean all = touched.size() > ActualState.FEW_BACKENDS;
+        Set<String> changed = new LinkedHashSet<>();
+        sent.forEach(command -> changed.add(command.server().backend()));
+        boolean all = changed.size() > ActualState.FEW_BACKENDS;
         List<String> questions = new ArrayList<>(List.of("show info"));
         if (all) {
             questions.add("show servers state");
         } else {
-            touched.forEach(backend -> questions.add("show servers state " + backend));
+            changed.forEach(backend -> questions.add("show servers state " + backend));
         }
         List<String> answers = socket.ask(questions.toArray(String[]::new));
         if (WorkerInfo.parse(answers.getFirst()).pid() != before.worker().pid()) {
@@ -314,25 +315,25 @@ final class StateSync {
         for (String answer : answers.subList(1, answers.size())) {
             rows.addAll(ServerState.parse(answer));
         }
-        ActualState now = before.with(all ? before.backends() : touched, rows);
+        ActualState now = before.with(all ? before.backends() : changed, rows);
         actual = now;
         return now;
     }
 
     /**
-     * We go: HAProxy's own checks decide again on those that we marked down in a user's backend, for nobody else would bring them
-     * back.
+     * Resumes HAProxy's own checks of the hand-written servers that we marked down. Once Outrider has stopped, nothing
+     * else would bring them back.
      */
     void handBack() throws IOException {
-        List<Command> todo = touched.resuming();
+        List<Command> todo = changed.resuming();
         if (!todo.isEmpty()) {
             socket.send(todo);
         }
     }
 
     private void anotherWorker() {
-        touched.forgetPauses();
-        refusals.forget();
+        changed.forgetPauses();
+        rejected.forget();
         fixedWeights.clear();
         proven = null;
     }

@@ -7,19 +7,19 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The present row of a table that HAProxy tells. Cells are found by the name of their column, so that new ones of a later version
- * do no harm.
+ * A cursor over the rows of a table from HAProxy. Cells are found by their column's name, so new columns of a later
+ * version do no harm.
  *
- * <p>The statistics of the largest registry are three million cells, of which few are wanted: a row is taken apart only as far
- * as it is asked, and a number is read where it stands.
+ * <p>The statistics of the largest registry have three million cells, of which few are needed. So a row is split only
+ * as far as it is read, and numbers are parsed in place.
  */
 final class TableRow {
     private final String table;
     private final char separator;
     private final Map<String, Integer> columns = new HashMap<>();
-    // Names and states are repeated from row to row, and kept for long.
+    // Equal strings are shared, since names and states repeat from row to row and are kept for long.
     private final Map<String, String> texts = new HashMap<>();
-    // Where each cell begins, as far as that is known, and where the one after the last of these would.
+    // The start of each cell that has been found so far, followed by the start of the next cell.
     private int[] begins = new int[128];
     private int cells;
     private int end = -1;
@@ -30,7 +30,7 @@ final class TableRow {
     }
 
     /**
-     * A table whose first line names the columns; {@link #next} goes to its first row.
+     * Opens a table whose first line names the columns; {@link #next} goes to its first row.
      *
      * @param separator between cells; those of CSV may be quoted and hold commas
      * @throws UnreadableReplyException when it is another text, or lacks one of these columns
@@ -88,7 +88,7 @@ final class TableRow {
         return column == null || !has(column) ? "" : shared(cell(column));
     }
 
-    /** An equal text that an earlier row had, or else this one. */
+    /** Returns an equal string from an earlier row if there is one, to save memory. */
     String shared(String text) {
         return texts.computeIfAbsent(text, Function.identity());
     }

@@ -3,11 +3,11 @@ package org.bolabaden.outrider.haproxy;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The nano clock, and waiting by it: how time passes for who talks to HAProxy. A simulation has a time of its own, in which
- * the rest of the world goes on while somebody waits.
+ * The clock and the sleep of the code that talks to HAProxy. A simulation supplies its own, in which the simulated
+ * world goes on during a wait.
  */
 interface Ticker {
-    /** The machine's. */
+    /** The machine's real clock. */
     Ticker SYSTEM = new Ticker() {
         @Override
         public long nanos() {
@@ -23,6 +23,6 @@ interface Ticker {
     /** As {@link System#nanoTime()}: only differences mean something. */
     long nanos();
 
-    /** Waits so long, or less when it is woken up. */
+    /** Waits for the given nanoseconds, or less if the thread is woken. */
     void rest(long nanos);
 }

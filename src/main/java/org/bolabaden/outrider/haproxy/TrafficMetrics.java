@@ -13,27 +13,27 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.plan.ServicePlan;
 
 /**
- * What HAProxy counts of the traffic, for Prometheus: {@code outrider_service_requests_total}, {@code
- * outrider_service_sessions}, {@code outrider_service_errors_total{kind}} and {@code outrider_upstream_queue} of a
- * service; {@code outrider_upstream_requests_total}, {@code outrider_upstream_errors_total{kind}}, {@code
- * outrider_upstream_sessions}, {@code outrider_upstream_connect_seconds} and {@code outrider_upstream_response_seconds}
- * of a backend.
+ * Exports HAProxy's traffic counters to Prometheus: {@code outrider_service_requests_total},
+ * {@code outrider_service_sessions}, {@code outrider_service_errors_total{kind}} and {@code outrider_upstream_queue} of
+ * a service; {@code outrider_upstream_requests_total}, {@code outrider_upstream_errors_total{kind}},
+ * {@code outrider_upstream_sessions}, {@code outrider_upstream_connect_seconds} and
+ * {@code outrider_upstream_response_seconds} of a backend.
  *
- * <p>Written at a scrape from what the applier read last, which it does every two seconds anyway: a scrape asks HAProxy
- * for nothing and waits for nobody. Counters are HAProxy's own and begin at 0 with each worker. What is nobody's in the
- * plan has no series, and none has one while HAProxy does not answer.
+ * <p>Written at a scrape from what the applier read last, which it does every two seconds anyway: a scrape neither asks
+ * HAProxy nor waits. Counters are HAProxy's own and begin at 0 with each worker. A server that is not in the plan has
+ * no series, and there are no series while HAProxy does not answer.
  *
  * @param statistics what the applier read last
- * @param plan whose services are written: the present one
- * @param nanoTime the clock that tells how old it is
+ * @param plan the present plan, whose services are written
+ * @param nanoTime the clock that tells the reading's age
  */
 record TrafficMetrics(Supplier<Optional<HaproxyStats>> statistics, Supplier<Plan> plan, LongSupplier nanoTime)
         implements MetricsWriter.Source {
-    // Five readings that did not come: then the applier is stuck, and what it read says nothing of now.
+    // A reading this old is dropped: five readings were missed, so the applier is stuck.
     private static final long OLDEST = Duration.ofSeconds(10).toNanos();
     private static final double MILLIS = 1e3;
 
-    /** A service or a backend, and what is counted of it. */
+    /** The labels and traffic counters of one service or backend. */
     private record Counted(LabelSet labels, TrafficTotals traffic) {
         MetricsWriter in(MetricsWriter out) {
             return out.sample().labels(labels);
@@ -82,7 +82,7 @@ record TrafficMetrics(Supplier<Optional<HaproxyStats>> statistics, Supplier<Plan
         backends.forEach(one -> errors(out, one));
         out.gauge("outrider_upstream_sessions", "Sessions to the backend that are open in HAProxy.");
         backends.forEach(one -> one.in(out).is(one.traffic().sessions()));
-        // Of those that had a request: HAProxy says 0 of the others, which would be a very good time.
+        // Backends without requests get no timings: HAProxy reports 0 for them, which would look like a very good time.
         backends.removeIf(one -> one.traffic().requests() == 0);
         out.gauge(
                 "outrider_upstream_connect_seconds",

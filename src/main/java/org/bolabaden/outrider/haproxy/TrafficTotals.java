@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.observe.Traffic;
 
 /**
- * What HAProxy counts of the traffic, in one row of its statistics or in several together. Pure.
+ * The traffic counters of one row of HAProxy's statistics, or the sum of several rows. Pure.
  *
  * @param http whether requests are counted, and the classes of responses known; else sessions stand for requests
  * @param requests since the worker started: HTTP requests, or sessions
@@ -32,7 +32,7 @@ record TrafficTotals(
         long connectMillis,
         long responseMillis) {
 
-    /** All rows together; empty: there is none. */
+    /** Sums the rows' counters; empty if there is no row. */
     static Optional<TrafficTotals> sum(List<ProxyStats> rows) {
         return rows.stream().map(ProxyStats::traffic).reduce(TrafficTotals::plus);
     }
@@ -53,7 +53,7 @@ record TrafficTotals(
                 row.number("rtime"));
     }
 
-    /** Over HTTP a connection that fails is answered with 503, and counted there. */
+    /** Returns requests, errors and sessions. Over HTTP a failed connection is answered with 503, so 5xx covers it. */
     Traffic traffic() {
         return new Traffic(requests, http ? responses5xx : connectErrors + responseErrors, sessions);
     }

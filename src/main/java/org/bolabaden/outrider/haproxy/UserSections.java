@@ -8,17 +8,17 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.render.OutputCheck;
 
 /**
- * The sections of a haproxy.cfg that somebody would miss. As for HAProxy itself, a line that begins with one of the words
- * begins a section, indented or not. Without {@code global} and {@code defaults}, which every file has in its own way and
- * which serve nobody alone. Pure.
+ * Splits a haproxy.cfg into sections, and finds those that a user would miss if the file were replaced. As in HAProxy,
+ * a line that begins with a section keyword begins a section, indented or not. {@code global} and {@code defaults}
+ * never count as missed: every file has its own, and they serve no clients alone. Pure.
  */
 public final class UserSections {
-    // Of 2.6 to 3.4.
+    // The section keywords of HAProxy 2.6 to 3.4, except global and defaults.
     private static final Set<String> WORDS =
             Set.of(("frontend backend listen peers resolvers userlist mailers cache program ring http-errors"
                             + " log-forward log-profile fcgi-app crt-store traces acme healthcheck")
                     .split(" "));
-    // What the built-in templates render. A backend that no other frontend uses is missed by nobody.
+    // The sections that the built-in templates render. Any backend counts, since it is useless without a frontend.
     private static final Pattern OURS =
             Pattern.compile("frontend (fe|outrider):.*|backend .*|cache outrider-.*|userlist outrider:.*");
     private static final Pattern BLANKS = Pattern.compile("[ \\t]+");
@@ -26,10 +26,10 @@ public final class UserSections {
     private UserSections() {}
 
     /**
-     * A section whole.
+     * One whole section of haproxy.cfg.
      *
-     * @param word what it begins with
-     * @param lines as they are, the first one included; no blank ones at the end
+     * @param word the keyword that begins it
+     * @param lines its unchanged lines, including the first, without blank lines at the end
      */
     record Section(String word, List<String> lines) {
         Section {
@@ -55,7 +55,7 @@ public final class UserSections {
         return sections;
     }
 
-    /** Of a line that is stripped. */
+    /** Returns the first word of a line that has no leading blanks. */
     static String firstWord(String line) {
         int end = 0;
         while (end < line.length() && line.charAt(end) != ' ' && line.charAt(end) != '\t') {
@@ -78,7 +78,7 @@ public final class UserSections {
         }
     }
 
-    /** Those of one file that the other lacks; of a file of ours those that we cannot have written. */
+    /** Returns the sections that the new file lacks. If the old file is ours, only sections that a user added count. */
     static List<String> lost(String before, String after) {
         Set<String> lost = of(before);
         lost.removeAll(of(after));
@@ -88,7 +88,7 @@ public final class UserSections {
         return List.copyOf(lost);
     }
 
-    /** Each as {@code frontend stats}, in the file's order. */
+    /** Returns the sections' headings, such as {@code frontend stats}, in the file's order. */
     static Set<String> of(String text) {
         Set<String> found = new LinkedHashSet<>();
         text.lines().forEach(line -> {

@@ -13,16 +13,16 @@ import org.bolabaden.outrider.plan.ServerPlan.Admin;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
 
 /**
- * The commands for servers of a backend that the user wrote himself. There HAProxy's own check has the last word, because it
- * may ask for more than ours does: who the primary is, whether a cluster is in step. Pure.
+ * Chooses the commands for the servers of a hand-written backend. There HAProxy's own check has the last word, because
+ * it may ask for more than ours does, such as which server is the primary or whether a cluster is in sync. Pure.
  *
- * <p>Who is dead by our checks is marked down, with HAProxy's check paused so that it does not undo that; not put into
- * maintenance, from which a server comes back as up before anybody has asked it. When ours pass again, HAProxy's check goes
- * on and decides, unless it is known to ask for a connection alone. Maintenance and drains are so always the operator's,
- * and stay until he ends them.
+ * <p>A server that fails our checks is marked down, and HAProxy's check is paused so that it does not undo that. It is
+ * not put into maintenance, from which a server comes back as up without a check. When our checks pass again, HAProxy's
+ * check resumes and decides, unless it is known to only connect. So maintenance, and drains that Outrider did not set,
+ * belong to the operator and stay until the operator ends them.
  */
 record UserServerCommands(ObservedLimits quirks) {
-    /** Who comes in, or may come in as far as we are concerned. */
+    /** Adds the commands that bring a server in, or let HAProxy's own check bring it in. */
     void ready(Server server, ServerState now, List<Command> in) {
         ServerRef ref = server.ref();
         if (now.admin() != Admin.READY) {
@@ -62,7 +62,7 @@ record UserServerCommands(ObservedLimits quirks) {
         in.add(new SetState(server, Admin.READY));
     }
 
-    /** Who goes out. */
+    /** Adds the commands that drain a hand-written server or mark it down. */
     void out(Server server, ServerState now, List<Command> out) {
         boolean knownDown = now.operational() == 0 && !quirks.onlyConnects().test(now);
         if (server.is(Caveat.UNCHECKED) || now.admin() != Admin.READY || now.markedDown()) {
@@ -73,7 +73,7 @@ record UserServerCommands(ObservedLimits quirks) {
             return;
         }
         if (knownDown) {
-            // Its own check goes on looking, and brings it back as soon as it would without us.
+            // HAProxy's own check already holds the server down, and brings it back as soon as it would without us.
             return;
         }
         if (now.checkEnabled()) {

@@ -9,32 +9,31 @@ import org.bolabaden.outrider.plan.ServerPlan.Role;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * What a user wrote into a backend of HAProxy himself, and so is his to decide. Pure.
+ * Decides the weights in a HAProxy backend that the user wrote by hand. Pure.
  *
- * <p>Our templates, and servers that we add, go by names of our making ({@code host:port}), make no server on this node a
- * {@code backup}, and have HAProxy check no more than we do. A backend with a server of another kind was written by hand.
+ * <p>Our templates and the servers that we add use names of the form {@code host:port}, make no server on this node a
+ * {@code backup}, and have HAProxy check no more than we do. A backend with any other server was written by hand.
  *
- * <p>There the file says who gets how much. Weights are the file's, unless the registry gives its backends different
- * ones. Peers are never left without a weight: whoever HAProxy finds to be the new primary has to get the sessions at
- * once, and so has everybody when we are gone. That a server on this node is asked first is our wish alone; it is followed
- * where the file has no order of its own.
+ * <p>In such a backend the file's weights apply, unless the registry gives its backends different weights. Servers on
+ * other nodes always keep a weight: a server that HAProxy finds to be the new primary must get sessions at once, and
+ * all servers must when Outrider is gone. The server on this node is preferred only if the file has no order of its
+ * own.
  *
- * @param servers the plan's servers that are there
- * @param algorithm how the backend balances; empty: not known
+ * @param servers the plan's servers that exist in HAProxy
+ * @param algorithm the backend's balancing algorithm; empty if unknown
  */
 record UserWrittenBackends(List<Found> servers, String algorithm) {
-    // Those that spread sessions by weight and nothing else. The others keep a visitor with his server, or have an
-    // order.
+    // The algorithms that spread sessions by weight alone. The others keep a client on one server, or have an order.
     private static final Set<String> SPREADING = Set.of("roundrobin", "leastconn", "random");
     private static final Weight LEAST = new Weight(1);
 
-    /** One of them: what the plan wants, what HAProxy has, and whether that is a {@code backup}. */
+    /** One server's plan, its state in HAProxy, and whether it is a {@code backup}. */
     record Found(ServerPlan plan, ServerState state, boolean backup) {}
 
     /**
-     * Whether somebody wrote that backend by hand.
+     * Returns true if the backend with these servers was written by hand.
      *
-     * @param asksMore whether HAProxy's check of these asks for more than our template would have it ask
+     * @param asksMore whether HAProxy's check of the servers asks for more than our template would
      */
     static boolean is(Collection<Found> servers, boolean asksMore) {
         return asksMore
@@ -48,7 +47,7 @@ record UserWrittenBackends(List<Found> servers, String algorithm) {
         return server.plan().backend().local();
     }
 
-    /** The weight that this one of them shall have. */
+    /** Returns the weight that a server of this hand-written backend should have. */
     Weight weight(Found server) {
         ServerPlan plan = server.plan();
         if (plan.weight().value() == 0) {
@@ -65,7 +64,7 @@ record UserWrittenBackends(List<Found> servers, String algorithm) {
                 : new Weight(Math.max(1, full * plan.weight().value() / registered));
     }
 
-    /** Whether a server on this node can be preferred without a change of anything that the file is meant to do. */
+    /** Returns true if a server on this node can be preferred without changing what the user's file is meant to do. */
     private boolean mayPrefer() {
         return SPREADING.contains(algorithm)
                 && servers.stream()

@@ -5,9 +5,9 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.observe.PrintableText;
 
 /**
- * Which process answers, from {@code show info}.
+ * The HAProxy worker that answers, from {@code show info}.
  *
- * @param pid the worker's process id: another one means another worker, which knows nothing that the last one was told
+ * @param pid the worker's process id: a new id means a new worker, which knows none of the earlier commands
  * @param version HAProxy's version
  * @param uptimeSeconds since the worker started
  */
@@ -26,7 +26,9 @@ public record WorkerInfo(long pid, String version, long uptimeSeconds) {
                 number(value(answer, "Uptime_sec").orElse("")));
     }
 
-    /** Three of some eighty lines are wanted, four times a second. */
+    /**
+     * Finds one field without splitting the answer: only three of some eighty lines are needed, four times a second.
+     */
     private static Optional<String> value(String answer, String name) {
         String start = name + ": ";
         int at = answer.startsWith(start) ? 0 : answer.indexOf("\n" + start) + 1;
