@@ -1,14 +1,14 @@
 package org.bolabaden.outrider.probe;
 
 /**
- * Where a body's bytes are and where it ends (RFC 9112 §6): after as many as were announced, with the connection, or after
- * chunks, each behind a line with its size, of which the last has size 0. One byte goes in at a time.
+ * Tells an HTTP body's data from its framing, and finds its end (RFC 9112 §6). A body ends after the announced length,
+ * with the connection, or with a chunk of size 0. It takes one byte at a time.
  */
 final class BodyFraming {
-    // Nobody sends chunk extensions; a line that does not end is an attack on our patience.
+    // Bounds a chunk's size line. Servers send no chunk extensions, so a line without end is hostile.
     private static final int MOST_LINE_BYTES = 1024;
 
-    /** What a byte is. */
+    /** The role of one byte in the body's stream. */
     enum Part {
         DATA,
         FRAME,
@@ -25,7 +25,7 @@ final class BodyFraming {
 
     private final boolean chunked;
     private State state;
-    // Of the body or the chunk; less than 0: all that comes.
+    // The bytes left of the body or chunk; negative if the body lasts until the connection closes.
     private long left;
     private int lineBytes;
     private boolean digits;
@@ -36,12 +36,12 @@ final class BodyFraming {
         this.left = left;
     }
 
-    /** As many bytes as announced; less than 0: all until the connection closes. */
+    /** Frames a body of the announced length; a negative length means until the connection closes. */
     static BodyFraming ofLength(long announced) {
         return new BodyFraming(false, announced == 0 ? State.ENDED : State.DATA, announced);
     }
 
-    /** Trailers come too late to matter. */
+    /** Frames a chunked body. Its trailers are ignored, since they come too late to matter. */
     static BodyFraming chunked() {
         return new BodyFraming(true, State.SIZE, 0);
     }

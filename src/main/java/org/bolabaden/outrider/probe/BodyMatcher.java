@@ -10,15 +10,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** Says whether a body has what was expected. One byte goes in at a time. */
+/** Decides whether an HTTP body has the expected content. It takes one byte at a time. */
 sealed interface BodyMatcher {
-    /** Takes a byte; whether all that was expected has been seen. */
+    /** Takes the body's next byte, and returns true once everything expected has been seen. */
     boolean accept(byte read);
 
-    /** Whether the body that ends here, or whose first 64 KiB do, has what was expected. */
+    /** Returns true if the body matches. Called at its end, or after its first 64 KiB. */
     boolean atEnd();
 
-    /** A text alone: nothing is stored. */
+    /** Searches the body for a plain text without storing the body. */
     final class Containing implements BodyMatcher {
         private final BodyPattern pattern;
         private int matched;
@@ -39,7 +39,7 @@ sealed interface BodyMatcher {
         }
     }
 
-    /** Whatever needs the whole body, as far as it is looked at. */
+    /** Stores the body, up to the limit, for the expectations that need all of it: a regex or JSON values. */
     final class Whole implements BodyMatcher {
         private static final int DEEPEST = 64;
         private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
@@ -80,7 +80,7 @@ sealed interface BodyMatcher {
                 }
                 return true;
             } catch (IOException noJson) {
-                // Then it lacks the values.
+                // A body that is not JSON lacks the expected values.
                 return false;
             }
         }

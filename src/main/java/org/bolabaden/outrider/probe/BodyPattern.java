@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class BodyPattern {
     private final byte[] text;
-    /** For each length that matched: the next shorter length that still does. */
+    /** For each matched length, the next shorter length that also matches. */
     private final int[] shorter;
 
     BodyPattern(String expected) {
@@ -32,7 +32,7 @@ final class BodyPattern {
         return text[length] == read ? length + 1 : 0;
     }
 
-    /** Whether that many matched bytes are the whole text. */
+    /** Returns true if this many matched bytes are the whole text. */
     boolean complete(int matched) {
         return matched == text.length;
     }

@@ -2,22 +2,22 @@ package org.bolabaden.outrider.probe;
 
 import java.nio.ByteBuffer;
 
-/** Has a body judged, whatever its framing; looks at the first 64 KiB only. */
+/** Feeds an HTTP body to its matcher, whatever its framing. Only the first 64 KiB are looked at. */
 final class BodyReader {
     static final int MOST_BODY_BYTES = 64 * 1024;
     /** The body, or its first 64 KiB, lacks what was expected. */
     static final NextStep MISMATCH = new NextStep.Failed(FailureReason.Kind.BODY_MISMATCH);
 
-    private final BodyMatcher judge;
+    private final BodyMatcher matcher;
     private final BodyFraming framing;
     private int seen;
 
-    BodyReader(BodyMatcher judge, BodyFraming framing) {
-        this.judge = judge;
+    BodyReader(BodyMatcher matcher, BodyFraming framing) {
+        this.matcher = matcher;
         this.framing = framing;
     }
 
-    /** What is known before the first byte. */
+    /** Returns the verdict on an empty body at once; for any other body the check goes on reading. */
     NextStep begin() {
         return framing.ended() ? judgement() : NextStep.LISTEN;
     }
@@ -28,7 +28,7 @@ final class BodyReader {
             switch (framing.accept(read)) {
                 case DATA -> {
                     seen++;
-                    if (judge.accept(read)) {
+                    if (matcher.accept(read)) {
                         return NextStep.PASSED;
                     }
                     if (seen == MOST_BODY_BYTES) {
@@ -52,6 +52,6 @@ final class BodyReader {
     }
 
     private NextStep judgement() {
-        return judge.atEnd() ? NextStep.PASSED : MISMATCH;
+        return matcher.atEnd() ? NextStep.PASSED : MISMATCH;
     }
 }

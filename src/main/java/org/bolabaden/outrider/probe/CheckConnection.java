@@ -12,11 +12,11 @@ import org.bolabaden.outrider.probe.socket.CheckSocket.Readiness;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One check on its own connection, from the SYN to the verdict. What is said over it is the {@link Prober}'s business.
+ * One check on its own connection, from the SYN to the verdict. The {@link Prober} decides what is sent and expected.
  * Confined to the loop's thread.
  */
 final class CheckConnection extends TimedTask {
-    /** How far it has come. */
+    /** The phase that the check's connection is in. */
     private sealed interface Stage {}
 
     private record Connecting() implements Stage {}
@@ -29,7 +29,7 @@ final class CheckConnection extends TimedTask {
 
     private record Preparing(Talking talking) implements Stage {}
 
-    /** Connected, which is all that was asked for; whether the peer hangs up is still awaited. */
+    /** A port check has connected, and now waits to see whether the peer hangs up. */
     private record Staying(HangUpWatch watch) implements Stage {}
 
     private record Ended() implements Stage {}
@@ -37,10 +37,12 @@ final class CheckConnection extends TimedTask {
     private static final Stage CONNECTING = new Connecting();
     private static final Stage ENDED = new Ended();
 
-    /** How long after the connection a peer that hangs up has done so, the way of the packets not counted. */
+    /**
+     * A forwarder with no server behind it hangs up within this time after the connect, not counting the round trip.
+     */
     private static final long HANGS_UP_WITHIN = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** The connection, two for a handshake of TLS 1.2, and the question. */
+    /** A check needs up to four round trips: one to connect, two for a TLS 1.2 handshake, and one for the request. */
     private static final int ROUND_TRIPS = 4;
 
     final PreparedCheck plan;
@@ -52,7 +54,7 @@ final class CheckConnection extends TimedTask {
     int status;
     PeerDetails observed = PeerDetails.NOTHING;
 
-    /** Set when the peer has to stay for a while. */
+    /** Set only for a plain port check, which at times waits to see whether the peer hangs up. */
     private final @Nullable HangUpWatch watch;
 
     private final ProbeLoop host;
@@ -75,13 +77,13 @@ final class CheckConnection extends TimedTask {
         this.stepNanos = openedNanos;
     }
 
-    /** Connects; may end at once. */
+    /** Starts to connect. The check may end before this method returns. */
     void start() {
         attempt(() -> {
             if (!plan.overDatagrams()) {
                 setOptions();
             }
-            // Datagrams too: connected, it hears nobody else, and it hears that nobody listens.
+            // A UDP socket is connected too: it then hears only this peer, and learns when the port is closed.
             if (channel.connect() || (needsNoWaiting() && channel.finishConnect())) {
                 connected();
             } else {
@@ -91,8 +93,8 @@ final class CheckConnection extends TimedTask {
     }
 
     /**
-     * With a container or program on this machine the handshake is over before {@code connect} returns, although it says "in
-     * progress": a check that wants no more than that need not be watched at all.
+     * Returns true if the check only needs the connect. To a peer on this machine the handshake is over when
+     * {@code connect} returns "in progress", so the socket need not be polled at all.
      */
     private boolean needsNoWaiting() {
         return watch != null && !watch.isDue();
@@ -101,22 +103,23 @@ final class CheckConnection extends TimedTask {
     private void setOptions() throws IOException {
         boolean toStay = watch != null && watch.isDue();
         if (!toStay) {
-            // Closing resets: a port in TIME_WAIT for each check would use them all up. But a server that has accepted
-            // would log a reset as an error, and those checks are few.
+            // Closing with a reset keeps checks from using up all ports in TIME_WAIT. The few checks that wait for a
+            // hang-up close normally, since a server that has accepted would log the reset as an error.
             channel.set(CheckSocket.Flag.RESET_ON_CLOSE);
         }
         if (!toStay && plan.speaksFirst()) {
-            // The acknowledgement that ends the handshake goes with our first bytes, or with the reset when there
-            // are none: a packet less, and a server whose port alone is asked for never sees the connection.
+            // The ACK that ends the handshake goes with our first bytes, or with the reset if there are none. This
+            // saves a packet, and a server never sees the connection of a plain port check.
             channel.set(CheckSocket.Flag.DELAY_ACKNOWLEDGEMENT);
         }
         if (plan.tls != null || plan.proxyProtocol != 0) {
-            // Several small flights: Nagle's algorithm and a delayed acknowledgement cost 40 ms (FIELD-NOTES §8).
+            // TLS and the PROXY header send several small packets, for which Nagle's algorithm and a delayed ACK cost
+            // 40 ms.
             channel.set(CheckSocket.Flag.NO_DELAY);
         }
     }
 
-    /** Goes on, on a new connection. */
+    /** Continues the check on a new connection, as after a redirect. */
     void restart(CheckSocket other, Prober.Source next) {
         abandon();
         channel = other;
@@ -126,14 +129,14 @@ final class CheckConnection extends TimedTask {
         start();
     }
 
-    /** The channel is ready for what was awaited, or the work off the loop is done. */
+    /** Continues the check when its socket is ready, or its work off the loop is done. */
     void ready() {
         attempt(this::proceed);
     }
 
-    /** What came of it; null: it passed. */
+    /** Builds the check's result; {@code failure} is null if it passed. */
     ProbeResult result(@Nullable FailureReason failure) {
-        // A port's check is over when it is connected; what is awaited then says nothing of the server's speed.
+        // A port check's duration ends with the connect; the wait for a hang-up says nothing of the server's speed.
         long taken = watch != null && failure == null ? connectNanos : host.now() - openedNanos;
         long total = target.dnsNanos + taken;
         return new ProbeResult(
@@ -173,12 +176,12 @@ final class CheckConnection extends TimedTask {
         try {
             channel.close();
         } catch (IOException e) {
-            // The descriptor is gone whatever close() says, and the verdict stands: nothing is left to be done.
+            // The descriptor is released even if close() fails, and the check's result stands.
             assert !channel.isOpen();
         }
     }
 
-    /** Something that can fail as the network does. */
+    /** A step of the check that can fail with an I/O error. */
     private interface Step {
         void take() throws IOException;
     }
@@ -189,7 +192,7 @@ final class CheckConnection extends TimedTask {
         } catch (IOException e) {
             end(stage instanceof Connecting ? FailureReasons.ofConnect(e) : FailureReasons.ofExchange(e));
         } catch (UnsupportedAddressTypeException e) {
-            // An IPv6 address on a machine without IPv6.
+            // The backend has an IPv6 address, and this machine has no IPv6.
             end(new FailureReason(Kind.UNREACHABLE));
         }
     }
@@ -275,7 +278,7 @@ final class CheckConnection extends TimedTask {
         NextStep turn = talking.conversation.connected(target.startedAt, observed);
         follow(talking, turn);
         if (turn instanceof NextStep.Listen && talking.wire instanceof TlsConnection) {
-            // What the peer said first may have come with the end of its handshake.
+            // The peer's first bytes may have arrived with the end of the TLS handshake.
             read(talking);
         }
     }
@@ -296,11 +299,11 @@ final class CheckConnection extends TimedTask {
         }
     }
 
-    private void say(Talking talking, NextStep.Say words) throws IOException {
-        // Native memory is what the kernel takes without another copy; what does not fit is kept on the heap (rare).
-        boolean fits = words.length() <= host.scratch.capacity();
-        ByteBuffer bytes = fits ? host.scratch.clear() : ByteBuffer.allocate(words.length());
-        words.writeTo(bytes);
+    private void say(Talking talking, NextStep.Say request) throws IOException {
+        // The kernel takes native memory without another copy. The rare request that does not fit uses the heap.
+        boolean fits = request.length() <= host.scratch.capacity();
+        ByteBuffer bytes = fits ? host.scratch.clear() : ByteBuffer.allocate(request.length());
+        request.writeTo(bytes);
         bytes.flip();
         if (talking.wire.write(bytes)) {
             listen(talking);

@@ -4,12 +4,12 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * The first step of a check: finds the addresses of its backend, at once or after a look-up, and hands it back to the scheduler.
- * Confined to the loop's thread.
+ * The first step of a check: finds its backend's addresses, at once or after a lookup, and hands the check back to the
+ * scheduler. Confined to the loop's thread.
  *
- * @param resolver of the names that are connected to
- * @param deadlines where a check waits for its look-up
- * @param clock the nano clock
+ * @param resolver resolves the names that checks connect to
+ * @param deadlines the queue in which a check waits for its lookup
+ * @param clock supplies {@link System#nanoTime()}
  */
 record CheckNames(
         Resolver resolver,
@@ -17,7 +17,7 @@ record CheckNames(
         DueQueue<TimedTask> deadlines,
         LongSupplier clock,
         CheckScheduler checks) {
-    /** The check begins now. */
+    /** Starts the check by finding its backend's addresses. */
     void find(ScheduledCheck target, long now) {
         target.startedNanos = now;
         target.dnsNanos = 0;

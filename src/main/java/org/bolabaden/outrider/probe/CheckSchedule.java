@@ -13,10 +13,11 @@ import java.util.random.RandomGenerator;
 import org.bolabaden.outrider.registry.BackendId;
 import org.jspecify.annotations.Nullable;
 
-/** Who is checked, and when next. Knows no sockets; confined to the loop's thread. */
+/** Knows which backends are checked, and when each is due. It has no sockets. Confined to the loop's thread. */
 final class CheckSchedule {
 
-    // 17 ms. Checks that start together wait for each other, which their latency must not show.
+    // Checks are grouped in steps of at most 17 ms: those that start together wait for each other, which must not show
+    // in their latency.
     private static final long WIDEST_STEP = 1 << 24;
 
     private final Map<BackendId, ScheduledCheck> targets = new HashMap<>();
@@ -25,9 +26,9 @@ final class CheckSchedule {
     private final RandomGenerator random;
 
     /**
-     * An empty roster.
+     * Creates an empty schedule.
      *
-     * @param abort ends what is under way for a target, without a result
+     * @param abort ends a backend's running check without a result
      */
     CheckSchedule(Consumer<ScheduledCheck> abort, RandomGenerator random) {
         this.abort = abort;
@@ -42,7 +43,7 @@ final class CheckSchedule {
         return targets.size();
     }
 
-    /** When the next check is due; null: never. */
+    /** Returns the check that is due first, or null if none is scheduled. */
     @Nullable
     ScheduledCheck first() {
         return due.first();
@@ -53,7 +54,7 @@ final class CheckSchedule {
         return due.poll(now);
     }
 
-    /** Makes those plans the schedule: unchanged ones go on as they were, the first checks of new ones are spread. */
+    /** Replaces the scheduled checks. Unchanged ones go on as before, and the first runs of new ones are spread out. */
     void replace(List<PreparedCheck> plans, long now) {
         Set<BackendId> kept = HashSet.newHashSet(plans.size());
         List<ScheduledCheck> added = new ArrayList<>();
@@ -80,7 +81,7 @@ final class CheckSchedule {
         }
     }
 
-    /** Checks it now, unless a check is under way already. */
+    /** Checks the backend now, unless a check of it is running already. */
     void soon(BackendId id, long now) {
         ScheduledCheck target = targets.get(id);
         if (target != null && target.scheduled()) {
@@ -96,7 +97,7 @@ final class CheckSchedule {
         }
     }
 
-    /** Checks each within that time, by chance spread over it; one that is due sooner stays so. */
+    /** Checks each backend at a random moment within the given time, unless it is due sooner. */
     void within(Collection<BackendId> ids, long nanos, long now) {
         for (BackendId id : ids) {
             ScheduledCheck target = targets.get(id);
@@ -108,11 +109,11 @@ final class CheckSchedule {
     }
 
     /**
-     * Checks it several times in short succession, whether or not earlier checks have ended: the one that is due, now, and
-     * the others beside it. Nothing happens while that is under way already.
+     * Checks the backend several times in short succession, without waiting for earlier checks to end. The next regular
+     * check starts now, and the extra ones run beside it. Does nothing while such a series is running.
      *
-     * @param checks how many
-     * @param spacing from start to start, in nanoseconds
+     * @param checks how many checks to make
+     * @param spacing the nanoseconds from one start to the next
      */
     void suspect(BackendId id, int checks, long spacing, long now) {
         ScheduledCheck target = targets.get(id);
@@ -126,27 +127,27 @@ final class CheckSchedule {
         }
     }
 
-    /** Answers with the result of the check that is under way, or else of one that starts now. */
-    void once(PreparedCheck plan, CompletableFuture<ProbeResult> asker, long now) {
+    /** Completes the future with the result of the backend's running check, or else of one that starts now. */
+    void once(PreparedCheck plan, CompletableFuture<ProbeResult> future, long now) {
         ScheduledCheck known = targets.get(plan.backend.id());
         if (known == null) {
             ScheduledCheck target = new ScheduledCheck(plan, false);
-            target.askers.add(asker);
+            target.askers.add(future);
             targets.put(plan.backend.id(), target);
             schedule(target, now);
         } else if (known.plan.asksTheSame(plan)) {
-            known.askers.add(asker);
+            known.askers.add(future);
             soon(plan.backend.id(), now);
         } else {
-            // Its own check would run beside the schedule's, and that one's answer is to another question.
-            asker.completeExceptionally(new IllegalArgumentException(
+            // The requested check would run beside the scheduled one, whose result answers another question.
+            future.completeExceptionally(new IllegalArgumentException(
                     plan.backend.id() + " is on the schedule with another check; ask with that one"));
         }
     }
 
     /**
-     * A time that other checks are due at too, at most a sixty-fourth of the delay sooner: to wake up for a check costs more than
-     * the check.
+     * Rounds a due time down so that several checks share it, by at most a sixty-fourth of the delay. Waking up for a
+     * check costs more than the check.
      */
     static long withOthers(long due, long delay) {
         return due & -Math.clamp(Long.highestOneBit(delay / 64), 1, WIDEST_STEP);
@@ -157,17 +158,17 @@ final class CheckSchedule {
         due.schedule(target, at);
     }
 
-    /** A check that is not repeated is over. */
+    /** Removes a finished check that is not repeated. */
     void forget(ScheduledCheck target) {
-        ScheduledCheck chief = target.echoOf;
-        if (chief != null) {
-            chief.echoes.remove(target);
+        ScheduledCheck regular = target.echoOf;
+        if (regular != null) {
+            regular.echoes.remove(target);
         } else {
             targets.remove(target.plan.backend.id(), target);
         }
     }
 
-    /** Ends the checks beside the regular one, without a result. */
+    /** Ends a backend's extra checks without a result; its regular check goes on. */
     void dropEchoes(ScheduledCheck target) {
         for (ScheduledCheck echo : target.echoes) {
             due.remove(echo);

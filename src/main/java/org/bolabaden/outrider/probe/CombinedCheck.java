@@ -14,16 +14,16 @@ import org.bolabaden.outrider.registry.Check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several checks that run at once and are one: of each address that a name has, or the parts of a check that has some.
- * Each has its own connection and deadline; all their results make one. Confined to the loop's thread.
+ * Several checks that run at once and give one result: one for each address of a host name, or the parts of a composite
+ * check. Each has its own connection and deadline. Confined to the loop's thread.
  */
 final class CombinedCheck extends TimedTask {
-    /** What a result says of the others in one line. */
+    /** The longest line in which the combined result describes its members' results. */
     private static final int LONGEST_LINE = 240;
 
-    /** When enough results are there, and which of them is the whole's. */
+    /** Decides when enough members have ended, and whose result stands for all. */
     private enum Rule {
-        /** One address that works is enough, but each is waited for: each is judged. */
+        /** One working address is enough to pass, but the check waits for the result of every address. */
         EACH_ADDRESS,
         ALL,
         ANY
@@ -37,9 +37,9 @@ final class CombinedCheck extends TimedTask {
         this.rule = rule;
     }
 
-    /** The check of a backend whose name has several addresses; the one that serves is first. */
+    /** Creates the check of a backend whose name has several addresses. The address in use comes first. */
     static CombinedCheck ofAddresses(ScheduledCheck target, List<InetAddress> addresses) {
-        CombinedCheck round = new CombinedCheck(target, Rule.EACH_ADDRESS);
+        CombinedCheck combined = new CombinedCheck(target, Rule.EACH_ADDRESS);
         Optional<InetSocketAddress> served = target.address();
         List<InetAddress> ordered = new ArrayList<>(addresses);
         ordered.sort(Comparator.comparing(
@@ -47,29 +47,30 @@ final class CombinedCheck extends TimedTask {
         for (InetAddress address : ordered) {
             InetSocketAddress known = served.filter(at -> at.getAddress().equals(address))
                     .orElseGet(() -> new InetSocketAddress(address, target.plan.address.port()));
-            round.add(ScheduledCheck.part(round, target.plan, Optional.of(known)));
+            combined.add(ScheduledCheck.part(combined, target.plan, Optional.of(known)));
         }
-        return round;
+        return combined;
     }
 
-    /** The check that consists of several, at that target's address; those that ask elsewhere find their own. */
+    /** Creates a composite check at the backend's address. Parts that check another host resolve their own address. */
     static CombinedCheck ofParts(ScheduledCheck target) {
         Check.Several several = (Check.Several) target.plan.backend.check();
-        CombinedCheck round = new CombinedCheck(target, several.mode() == Check.Several.Mode.ALL ? Rule.ALL : Rule.ANY);
+        CombinedCheck combined =
+                new CombinedCheck(target, several.mode() == Check.Several.Mode.ALL ? Rule.ALL : Rule.ANY);
         for (PreparedCheck part : target.plan.parts) {
             Optional<InetSocketAddress> here = target.address()
                     .filter(at -> part.address.host().equals(target.plan.address.host()))
                     .map(at -> new InetSocketAddress(at.getAddress(), part.address.port()));
-            round.add(ScheduledCheck.part(round, part, here.or(() -> part.literal)));
+            combined.add(ScheduledCheck.part(combined, part, here.or(() -> part.literal)));
         }
-        return round;
+        return combined;
     }
 
     private void add(ScheduledCheck member) {
         members.put(member, Optional.empty());
     }
 
-    /** Those without a result. */
+    /** Returns the member checks that have no result yet. */
     List<ScheduledCheck> open() {
         return members.entrySet().stream()
                 .filter(entry -> entry.getValue().isEmpty())
@@ -77,7 +78,7 @@ final class CombinedCheck extends TimedTask {
                 .toList();
     }
 
-    /** One of them has a result; gives that of the whole as soon as nothing can change it. */
+    /** Records a member's result. Returns the combined result once nothing can change it, else null. */
     @Nullable
     ProbeResult ended(ScheduledCheck member, ProbeResult result) {
         members.put(member, Optional.of(result));
@@ -152,6 +153,6 @@ final class CombinedCheck extends TimedTask {
 
     @Override
     void abandon() {
-        // Its members are abandoned one by one, by whoever knows where they are.
+        // The scheduler abandons the members one by one, since only it knows where each is queued.
     }
 }

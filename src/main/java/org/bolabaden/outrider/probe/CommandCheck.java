@@ -6,9 +6,11 @@ import java.util.function.BiConsumer;
 import org.bolabaden.outrider.process.Commands;
 import org.bolabaden.outrider.process.Commands.Result;
 
-/** One check's command under way, on a thread of its own, from its start until nothing of it is left. */
+/** One run of a check's command, on its own thread, from its start until all its processes have ended. */
 final class CommandCheck extends TimedTask {
-    /** A process costs a thousand times what a connection does, so few run at once; the others wait, and are late. */
+    /**
+     * The most commands that run at once; the others wait. A process costs a thousand times as much as a connection.
+     */
     static final int MOST = 16;
 
     private static final Result FAULT = new Result.NotStarted("a fault in Outrider");
@@ -17,10 +19,10 @@ final class CommandCheck extends TimedTask {
     private final Thread thread;
 
     /**
-     * Not started yet.
+     * Prepares the command's thread without starting it.
      *
-     * @param loop runs things on the loop
-     * @param ended told there how it ended, with everything that it had started
+     * @param loop runs work on the probe loop
+     * @param ended is called on the loop once the command and all its child processes have ended
      */
     CommandCheck(
             ScheduledCheck target, long now, Commands commands, Executor loop, BiConsumer<CommandCheck, Result> ended) {
@@ -43,7 +45,7 @@ final class CommandCheck extends TimedTask {
         thread.start();
     }
 
-    /** Has it ended. The result is there when it has, so that no two of one backend ever run at once. */
+    /** Stops the command. Its result comes only when it has ended, so two commands for one backend never overlap. */
     @Override
     void onTimeout(long now) {
         thread.interrupt();

@@ -6,15 +6,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that wait for one of a bounded number of places: of sockets, or of processes. When the system refuses one all the
- * same, no check is let in for a moment; so a check is late by our own limits, and never fails by them. It has no clock.
+ * Queues checks for a bounded number of places, each a socket or a process. If the system still refuses one, no check
+ * is let in for a moment. So our own limits make a check late, but never make it fail. The class has no clock.
  *
- * <p>The check of a silent backend holds its place for a whole timeout. A thousand of them would fill all places, and the death of a
- * backend that serves would be noticed many seconds late. So a sixteenth of the places is kept for backends that have been answering.
- * Apart from that, checks are let in in the order of their arrival.
+ * <p>The check of a silent backend holds its place for a whole timeout. A thousand of them would fill all places, and
+ * the death of a backend that serves would be noticed many seconds late. So a sixteenth of the places is kept for
+ * backends that have been answering. Apart from that, checks are let in in the order of their arrival.
  */
 final class ConcurrencyLimit {
-    /** Long enough that some of ours are closed, or have ended, by then. */
+    /** After the system refuses a socket or process, checks pause until some of our own have had time to end. */
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final int KEPT_SHARE = 16;
@@ -28,7 +28,6 @@ final class ConcurrencyLimit {
     private boolean paused;
     private long pausedUntil;
 
-    /** All of that many places are free. */
     ConcurrencyLimit(int places) {
         this.places = places;
     }
@@ -71,7 +70,7 @@ final class ConcurrencyLimit {
         return slow == null || (quick != null && quick.arrival < slow.arrival) ? quick : slow;
     }
 
-    /** The check that has a place from now on; null: none waits, or none may be let in. */
+    /** Gives a free place to the next waiting check and returns it; null if none waits or none may start. */
     @Nullable
     ScheduledCheck next(long now) {
         paused = paused && pausedUntil - now > 0;
@@ -84,13 +83,13 @@ final class ConcurrencyLimit {
         return target;
     }
 
-    /** The place of that check is free again. */
+    /** Frees the place that the check held. */
     void release(ScheduledCheck target) {
         taken--;
         takenBySilent -= target.amongSilent ? 1 : 0;
     }
 
-    /** The system refused what the check, whose place is free again, needs: it is the first after a pause. */
+    /** Requeues a check whose socket or process the system refused. It is the first to start after a pause. */
     void refused(ScheduledCheck target, long now) {
         line(target).addFirst(target);
         paused = true;

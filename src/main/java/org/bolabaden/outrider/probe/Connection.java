@@ -4,20 +4,20 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 
-/** A connection as a conversation needs it: bytes in, bytes out, never blocking. */
+/** A non-blocking connection to a backend, as a prober needs it: bytes in, bytes out. */
 sealed interface Connection permits Connection.Plain, TlsConnection {
     /**
-     * Reads what is there.
+     * Reads the bytes that have arrived.
      *
      * @param into must have {@link TlsConnection#LARGEST_READ} bytes of space
      * @return 0: nothing yet; -1: the peer closed its side
      */
     int read(ByteBuffer into) throws IOException;
 
-    /** Writes what fits; false: call again when the channel is writable, even if nothing remains in the buffer. */
+    /** Writes what fits. If it returns false, call it again when the channel is writable, even with an empty buffer. */
     boolean write(ByteBuffer from) throws IOException;
 
-    /** TCP itself, or UDP: then each read or write is a datagram. */
+    /** A connection without TLS. Over UDP, each read or write is one datagram. */
     record Plain(ByteChannel channel) implements Connection {
         @Override
         public int read(ByteBuffer into) throws IOException {

@@ -17,8 +17,8 @@ final class DefaultRoutes {
     private DefaultRoutes() {}
 
     /**
-     * The gateways in {@code /proc/net/route}: a headline, then interface, destination, gateway, flags, …, the mask eighth,
-     * each address as a number in the machine's byte order.
+     * The gateways in {@code /proc/net/route}: a headline, then interface, destination, gateway, flags, …, the mask
+     * eighth, each address as a number in the machine's byte order.
      *
      * @param littleEndian the machine's byte order
      */
@@ -31,8 +31,9 @@ final class DefaultRoutes {
     }
 
     /**
-     * The gateways in {@code /proc/net/ipv6_route}: destination, its prefix length, source, its prefix length, next hop,
-     * metric, two counters, flags, interface. Link-local ones are left out: they mean nothing without their interface.
+     * The gateways in {@code /proc/net/ipv6_route}: destination, its prefix length, source, its prefix length, next
+     * hop, metric, two counters, flags, interface. Link-local ones are left out: they mean nothing without their
+     * interface.
      */
     static List<InetAddress> ofIpv6(Stream<String> lines) {
         return lines.map(line -> line.strip().split("\\s+"))

@@ -7,15 +7,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** How many file descriptors checks may hold at once, so that HAProxy's socket, the files, the peers and the API still get theirs. */
+/**
+ * How many file descriptors checks may hold at once, so that HAProxy's socket, the files, the peers and the API still
+ * get theirs.
+ */
 final class DescriptorBudget {
     private static final Pattern SOFT_LIMIT = Pattern.compile("(?m)^Max open files +([0-9]{1,9}) ");
-    // Enough for the API's connections, a peer or Sentinel each, and the pipes of a reload.
+    // The descriptors kept back from checks: for the API's connections, each peer and Sentinel, and a reload's pipes.
     private static final int RESERVE = 256;
 
     private DescriptorBudget() {}
 
-    /** The budget by this process's limit and what it has open now; unbounded where the system does not tell. */
+    /**
+     * Returns the budget from this process's limit and open descriptors; unbounded if the system does not tell them.
+     */
     static int ofThisProcess() {
         try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
             Matcher limit = SOFT_LIMIT.matcher(Files.readString(Path.of("/proc/self/limits")));
@@ -25,7 +30,7 @@ final class DescriptorBudget {
         }
     }
 
-    /** Where very few are free, checks and the rest get half each. */
+    /** Subtracts the reserve. If very few descriptors are free, checks get half of them. */
     private static int of(int free) {
         return Math.max(1, free - Math.min(RESERVE, free / 2));
     }

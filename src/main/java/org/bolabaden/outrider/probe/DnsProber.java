@@ -31,11 +31,11 @@ import org.bolabaden.outrider.probe.FailureReason.Kind;
 import org.bolabaden.outrider.registry.Check;
 
 /**
- * One query and its answer (RFC 1035). Netty's codec makes bytes of the messages; it knows those over TCP, which are the
- * datagrams with their length in front.
+ * Checks a DNS server with one query (RFC 1035). Netty's codec for DNS over TCP encodes the messages; a datagram is the
+ * same message without the length in front.
  */
 final class DnsProber implements Prober {
-    /** A DNS server that answers, but not as it should; the detail says how. */
+    /** The failure of a DNS server that gives a wrong answer; the detail says what is wrong. */
     private static final Kind ANSWER = new Kind("dns_answer");
 
     private static final int LENGTH_BYTES = 2;
@@ -47,7 +47,7 @@ final class DnsProber implements Prober {
     private DnsProber(Source source, int id) {
         this.source = source;
         this.id = id;
-        // Of the heap, and dropped without being released: a check that is abandoned has nobody who could do that.
+        // Buffers come from the heap and are never released, because an abandoned check has no chance to release them.
         answers.config().setAllocator(new UnpooledByteBufAllocator(false, true));
         answers.pipeline().addLast(new TcpDnsResponseDecoder());
     }
@@ -74,7 +74,7 @@ final class DnsProber implements Prober {
         }
         try {
             if (answer.id() != id) {
-                // Over UDP perhaps the late answer to somebody else who had our port before.
+                // Over UDP this may be a late answer to an earlier user of our port, so the check keeps listening.
                 return source.datagrams ? NextStep.LISTEN : new NextStep.Failed(Kind.PROTOCOL);
             }
             return source.judge(answer);
@@ -83,7 +83,7 @@ final class DnsProber implements Prober {
         }
     }
 
-    /** What is asked, of which only the number of the question differs, and what the answer must have. */
+    /** The DNS query of a backend's checks, which differ only in their id, and the expected answer. */
     static final class Source implements Prober.Source {
         private final boolean datagrams;
         private final byte[] query;
@@ -130,7 +130,7 @@ final class DnsProber implements Prober {
 
         private NextStep judge(DnsResponse answer) {
             if (!answer.code().equals(DnsResponseCode.NOERROR)) {
-                // NoError, NXDomain, ServFail: the names that name servers log.
+                // The detail is the code's name as name servers log it: NoError, NXDomain, ServFail.
                 String word = answer.code().toString();
                 return failed(word.substring(0, word.indexOf('(')).toLowerCase(Locale.ROOT));
             }

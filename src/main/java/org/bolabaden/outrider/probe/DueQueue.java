@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens when: a binary heap whose entries know their own place, so that moving or taking one out costs as little
- * as adding it (a check's deadline is nearly always taken out before it strikes).
+ * A queue of entries by due time. It is a binary heap whose entries know their own place, so that moving or taking one
+ * out costs as little as adding it (a check's deadline is nearly always taken out before it strikes).
  *
  * <p>Times are {@link System#nanoTime()} values and are compared by difference, as these may wrap around. Pure: it has
  * no clock of its own.
@@ -15,23 +15,22 @@ final class DueQueue<E extends DueQueue.Entry> {
 
     private static final int LEAST_CAPACITY = 64;
 
-    // The times stand in an array of their own: comparing them then touches no entry, which is what costs in a large
-    // heap.
+    // The times have their own array, so comparisons touch no entry objects, which is the main cost in a large heap.
     private long[] times = new long[LEAST_CAPACITY];
     private Entry[] heap = new Entry[LEAST_CAPACITY];
     private int size;
 
-    /** Something with a time; in at most one queue at once. */
+    /** An entry with a due time. It is in at most one queue at once. */
     abstract static class Entry {
         private long at;
         private int place = ABSENT;
 
-        /** When it is due; meaningless before it was scheduled. */
+        /** Returns when the entry is due; meaningless before it was scheduled. */
         final long at() {
             return at;
         }
 
-        /** Whether it is in a queue. */
+        /** Returns true if the entry is in a queue. */
         final boolean scheduled() {
             return place != ABSENT;
         }
@@ -138,7 +137,7 @@ final class DueQueue<E extends DueQueue.Entry> {
         entry.place = place;
     }
 
-    /** Only entries of that type were ever put in. */
+    /** Returns the entry at a place of the heap. The cast is safe, since only entries of type E are added. */
     @SuppressWarnings("unchecked")
     private E entry(int place) {
         return (E) heap[place];

@@ -18,21 +18,21 @@ import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * The command of a check and what its end means. It is told whom to check by its environment, which is small and the same
- * wherever Outrider was started, and of which only the path is our own.
+ * Runs the command of an {@code exec} check and interprets its exit. Environment variables tell the command which
+ * backend to check. They are few and the same wherever Outrider was started; only {@code PATH} is inherited.
  *
  * @param words the program and its arguments
- * @param told what is the same each time
- * @param port what is checked of the address
+ * @param told the environment variables that are the same for each run
+ * @param port the port that is checked
  */
 record ExternalCommand(List<String> words, Map<String, String> told, int port) {
-    /** How they are run: half a second to tidy up after the timeout, and as much kept as a pipe gives at once. */
+    /** A check's command gets half a second to tidy up after its timeout, and one pipe read of its output is kept. */
     static final Commands.Manner MANNER = new Commands.Manner(false, Duration.ofMillis(500), 4096);
 
     private static final int LONGEST_LINE = 200;
     private static final String STANDARD_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    // The loop ends a command at its timeout, which is a minute at most; this is for a loop that has died.
+    // This limit only matters if the probe loop has died; the loop ends a command at its timeout, at most a minute.
     private static final Duration LAST_RESORT = Duration.ofMinutes(5);
 
     private static final Pattern ERRNO = Pattern.compile("error[=:] ?([0-9]+)");
@@ -49,38 +49,38 @@ record ExternalCommand(List<String> words, Map<String, String> told, int port) {
         return new ExternalCommand(check.command(), told, checked.port());
     }
 
-    /** Runs it, to its end or until the thread is interrupted. */
+    /** Runs the command until it ends or the thread is interrupted. */
     Result run(Commands commands, InetSocketAddress address) {
         Map<String, String> environment = new HashMap<>(told);
         environment.put("OUTRIDER_BACKEND_ADDRESS", address.getAddress().getHostAddress());
         return commands.run(words, environment, LAST_RESORT);
     }
 
-    /** Why that is a failure; empty: it passed. */
+    /** Returns why the command's result is a failure, or empty if the check passed. */
     static Optional<FailureReason> judge(Result result) {
         return switch (result) {
             case Result.Ended ended when ended.exit() == 0 -> Optional.empty();
             case Result.Ended ended -> failed(end(ended.exit()));
             case Result.TimedOut late -> Optional.of(new FailureReason(Kind.RESPONSE_TIMEOUT));
-            case Result.NotStarted not -> failed(hindrance(errno(not)));
+            case Result.NotStarted not -> failed(startFailure(errno(not)));
             case Result.Stopped stopped -> failed("stopped");
         };
     }
 
-    /** Whether it was not started because this machine, or this program, has too much to do already. */
+    /** Returns true if the command did not start because the machine or this process lacks resources. */
     static boolean overburdened(Result result) {
         return result instanceof Result.NotStarted not
                 && switch (errno(not)) {
-                    // EAGAIN, ENOMEM, ENFILE, EMFILE.
+                    // These error numbers are EAGAIN, ENOMEM, ENFILE and EMFILE.
                     case 11, 12, 23, 24 -> true;
                     default -> false;
                 };
     }
 
     /**
-     * The first line that it said, fit to be shown.
+     * Returns the first line of the command's output, escaped and with secrets masked.
      *
-     * @param words the command, whose passwords it may repeat
+     * @param words the command, whose passwords the output may repeat
      */
     static String said(List<String> words, Result result) {
         String output =
@@ -102,22 +102,22 @@ record ExternalCommand(List<String> words, Map<String, String> told, int port) {
         return Optional.of(new FailureReason(Kind.EXEC, how));
     }
 
-    /** As a shell has it: a status above 128 is a signal. */
+    /** Describes an exit status as a shell does: a status above 128 stands for a signal. */
     private static String end(int exit) {
         return exit > 128 && exit <= 128 + 64 ? "signal " + (exit - 128) : "exit " + exit;
     }
 
-    private static String hindrance(int errno) {
+    private static String startFailure(int errno) {
         return switch (errno) {
-            // ENOENT, ENOTDIR.
+            // These error numbers are ENOENT and ENOTDIR.
             case 2, 20 -> "not_found";
-            // EPERM, EACCES.
+            // These error numbers are EPERM and EACCES.
             case 1, 13 -> "not_permitted";
             default -> "not_started";
         };
     }
 
-    /** The JDK has the number in its text alone; 0: it is not there. */
+    /** Extracts the error number, which the JDK gives only in its message; returns 0 if it is missing. */
     private static int errno(Result.NotStarted not) {
         Matcher number = ERRNO.matcher(not.reason());
         return number.find() ? Integer.parseInt(number.group(1)) : 0;

@@ -15,12 +15,12 @@ public record FailureReason(Kind kind, String detail) {
     }
 
     /**
-     * A reason; there are few. One that a single kind of check can have is in its prober.
+     * A kind of failure. There are few; a kind that only one type of check can have is declared in its prober.
      *
-     * @param word the metric label, which is the contract's
+     * @param word the metric label, which users rely on
      */
     public record Kind(String word) {
-        /** The host answered that nobody listens. */
+        /** The host refused the connection: no program listens on the port. */
         public static final Kind REFUSED = new Kind("refused");
 
         /** No TCP connection within the timeout. */
@@ -32,7 +32,7 @@ public record FailureReason(Kind kind, String detail) {
         /** An answer with another status than expected; the detail is the status. */
         public static final Kind STATUS = new Kind("status");
 
-        /** A node has no container of the service now: no fault of anybody. */
+        /** A node has no container of the service at present, which is not a fault. */
         public static final Kind ABSENT = new Kind("absent");
 
         /** An answer whose body lacks what was expected. */
@@ -41,7 +41,7 @@ public record FailureReason(Kind kind, String detail) {
         /** An answer with another header than expected; the detail is the header's name. */
         public static final Kind HEADER_MISMATCH = new Kind("header_mismatch");
 
-        /** Another program answers on that port; the detail is the header that tells. */
+        /** Another program answers on the backend's port; the detail is the header that reveals it. */
         public static final Kind WRONG_SERVICE = new Kind("wrong_service");
 
         /** A redirect that cannot be followed; the detail says why. */
@@ -56,7 +56,7 @@ public record FailureReason(Kind kind, String detail) {
         /** The answer is not in the protocol that was asked for: HTTP/1.1, HTTP/2, gRPC. */
         public static final Kind PROTOCOL = new Kind("protocol");
 
-        /** No route to the host, network down and their like. */
+        /** The host is unreachable: there is no route to it, the network is down, or similar. */
         public static final Kind UNREACHABLE = new Kind("unreachable");
 
         /** The TLS handshake failed; the detail says how. */
@@ -69,12 +69,15 @@ public record FailureReason(Kind kind, String detail) {
         public static final Kind DNS = new Kind("dns");
     }
 
-    /** Whether it is no evidence but this node's own rule: its name leads to what the registry may not use. */
+    /**
+     * Returns true if this node's own rule failed the check: the name resolves to an address that the registry may not
+     * use.
+     */
     public boolean isForbidden() {
         return kind.equals(Kind.DNS) && detail.equals(Resolver.LOOPBACK);
     }
 
-    /** Whether it is no fault, but says that the service is not there now. */
+    /** Returns true if the reason is no fault, but says that the service is absent at present. */
     public boolean isAbsence() {
         return kind.equals(Kind.ABSENT);
     }
@@ -89,7 +92,7 @@ public record FailureReason(Kind kind, String detail) {
         return detail.endsWith("_unreadable");
     }
 
-    /** {@code refused}, {@code status:503}, {@code tls:expired}. */
+    /** Returns the reason as users see it, such as {@code refused}, {@code status:503} or {@code tls:expired}. */
     @Override
     public String toString() {
         return detail.isEmpty() ? kind.word() : kind.word() + ":" + detail;

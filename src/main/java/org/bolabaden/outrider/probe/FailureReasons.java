@@ -16,8 +16,8 @@ import org.bolabaden.outrider.probe.FailureReason.Kind;
 import org.bolabaden.outrider.tls.PemFiles;
 
 /**
- * What an exception means, as one of a few words: its own text names addresses and changes with the JDK, so it never
- * leaves here.
+ * Maps exceptions to failure reasons. An exception's own text is never passed on, since it names addresses and changes
+ * with the JDK.
  */
 final class FailureReasons {
     private FailureReasons() {}
@@ -38,7 +38,7 @@ final class FailureReasons {
         return switch (failure) {
             case SSLException e -> tls(tlsWord(e));
             case NoRouteToHostException e -> new FailureReason(Kind.UNREACHABLE);
-            // Of a datagram: the host says that nobody listens.
+            // Over UDP, the host has reported that the port is closed.
             case PortUnreachableException e -> new FailureReason(Kind.REFUSED);
             default -> new FailureReason(Kind.RESET);
         };

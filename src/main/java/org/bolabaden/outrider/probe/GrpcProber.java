@@ -12,18 +12,18 @@ import org.bolabaden.outrider.registry.Check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a gRPC server for its health by a call of {@code grpc.health.v1.Health/Check}. The answer is one message, and then how the
- * call went.
+ * Asks a gRPC server for its health by a call of {@code grpc.health.v1.Health/Check}. The answer is one message,
+ * followed by the call's status.
  *
- * <p>The two messages of that protocol are written and read here in protobuf's wire format: {@code HealthCheckRequest {string
- * service = 1;}} and {@code HealthCheckResponse {ServingStatus status = 1;}}, each behind five bytes that say whether it is
- * compressed, and how long it is. They are small enough to need no library.
+ * <p>The two messages of that protocol are written and read here in protobuf's wire format: {@code HealthCheckRequest
+ * {string service = 1;}} and {@code HealthCheckResponse {ServingStatus status = 1;}}, each behind five bytes that say
+ * whether it is compressed, and how long it is. They are small enough to need no library.
  */
 final class GrpcProber implements Http2Prober.Answer {
-    /** The call failed, or the server does not serve; the detail says how. */
+    /** The gRPC call failed, or the server reports that it is not serving; the detail says which. */
     private static final Kind GRPC = new Kind("grpc");
 
-    /** More than the message with a field or two that we do not know. */
+    /** The largest gRPC answer that is accepted; it leaves room for a few unknown fields. */
     static final int MOST_BYTES = 4 * 1024;
 
     private static final AsciiString PATH = AsciiString.cached("/grpc.health.v1.Health/Check");
@@ -33,7 +33,7 @@ final class GrpcProber implements Http2Prober.Answer {
     private final ByteBuffer message = ByteBuffer.allocate(MOST_BYTES);
     private int status;
 
-    /** What is asked. */
+    /** The gRPC request that each check of a backend sends. */
     record Source(Http2Prober.Request request) implements Prober.Source {
         static Source of(Check.Grpc check, String authority, boolean tls, String userAgent) {
             ReadOnlyHttp2Headers headers = ReadOnlyHttp2Headers.clientHeaders(
@@ -78,7 +78,8 @@ final class GrpcProber implements Http2Prober.Answer {
     @Override
     public NextStep data(ByteBuffer data, boolean last) {
         if (status < 200 || last || data.remaining() > message.remaining()) {
-            // Without trailers nobody says how the call went.
+            // Data is malformed before the headers, beyond the limit, or at the end, where trailers must give the
+            // status.
             return new NextStep.Failed(Kind.PROTOCOL);
         }
         message.put(data);
@@ -120,7 +121,7 @@ final class GrpcProber implements Http2Prober.Answer {
         return new NextStep.Failed(GRPC, detail);
     }
 
-    /** Asks for a service; the empty name is the server itself. */
+    /** Encodes the health request for a service; the empty name stands for the whole server. */
     private static ByteBuffer question(String service) {
         ByteArrayOutputStream message = new ByteArrayOutputStream();
         byte[] name = service.getBytes(StandardCharsets.UTF_8);
@@ -141,7 +142,7 @@ final class GrpcProber implements Http2Prober.Answer {
                 .asReadOnlyBuffer();
     }
 
-    /** What the answer says; it must be one whole message. */
+    /** Judges the health response, which must be one whole message. */
     static NextStep health(ByteBuffer message) {
         try {
             boolean compressed = message.get() != 0;
@@ -160,7 +161,7 @@ final class GrpcProber implements Http2Prober.Answer {
         }
     }
 
-    /** The last one counts, and none is 0, as protobuf has it; -1: no such message. */
+    /** Reads the status field. As in protobuf, the last value counts and the default is 0. Returns -1 if malformed. */
     private static long servingStatus(ByteBuffer message) {
         long status = 0;
         while (message.hasRemaining()) {

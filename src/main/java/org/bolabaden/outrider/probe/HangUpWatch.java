@@ -1,13 +1,14 @@
 package org.bolabaden.outrider.probe;
 
 /**
- * Whether a check of a port alone also waits to see if the peer hangs up. Docker's forwarder, and proxies of other kinds, accept
- * each connection and end it at once when nobody is behind them, so that an open port is no proof of life there. Pure.
+ * Decides whether a plain port check also waits to see if the peer hangs up. Docker's forwarder and other proxies
+ * accept every connection, and close it at once if no server is behind them, so an open port proves nothing there.
+ * Pure.
  *
- * <p>Most checks do not wait: their connection ends before the server has accepted it, which costs it nothing and is in no log.
- * One waits while the backend has yet to prove itself, which is at the start and after each failure, and every fifth one does.
- * But a server that speaks first is left in peace once it was heard: MySQL counts each connection that ends before its login, and
- * shuts out the host of a hundred of them in a row.
+ * <p>Most checks do not wait: their connection ends before the server has accepted it, which costs the server nothing
+ * and is not logged. A check waits while the backend has yet to prove itself (at the start and after each failure), and
+ * so does every fifth check. A server that speaks first is spared once it was heard: MySQL counts each connection that
+ * ends before its login, and blocks a host after a hundred in a row.
  */
 final class HangUpWatch {
     private static final int EVERY = 5;
@@ -17,29 +18,29 @@ final class HangUpWatch {
     private int quick;
     private boolean speaksFirst;
 
-    /** Whether the next check waits. */
+    /** Returns true if the next port check must wait to see whether the peer hangs up. */
     boolean isDue() {
         return proofs < PROOFS || (!speaksFirst && quick >= EVERY - 1);
     }
 
-    /** A check that did not wait has passed. */
+    /** Records that a port check passed without waiting for a hang-up. */
     void connected() {
         quick++;
     }
 
-    /** The peer waits for our first word. */
+    /** Records that the peer kept the connection open and waited for us to speak. */
     void stayed() {
         proofs++;
         quick = 0;
     }
 
-    /** The peer has said something by itself. */
+    /** Records that the peer sent a greeting by itself. */
     void spoke() {
         speaksFirst = true;
         proofs = PROOFS;
     }
 
-    /** A check has failed. */
+    /** Records a failed check, after which the backend must prove itself again. */
     void failed() {
         proofs = 0;
     }

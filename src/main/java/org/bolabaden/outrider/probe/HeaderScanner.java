@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Picks from a header block what tells where the body ends, and the values of the headers that are expected. Only made for
- * checks that look at either: the others have no use for headers, and are many.
+ * Extracts from an HTTP header block where the body ends, and the values of the expected headers. It is created only
+ * for checks that need either; most checks need no headers.
  */
 final class HeaderScanner {
     private static final int LONGEST_NUMBER = 18;
@@ -31,16 +31,16 @@ final class HeaderScanner {
     private boolean compressed;
 
     /**
-     * Nothing seen yet.
+     * Creates a scanner for one header block.
      *
-     * @param expected the headers whose values are wanted, in small letters
+     * @param expected the headers whose values are wanted, in lower case
      */
     HeaderScanner(Set<String> expected) {
         this.expected = expected;
         this.line = new byte[expected.isEmpty() ? FRAMING_LINE : EXPECTED_LINE];
     }
 
-    /** The values of an expected header, in their order; of many only the first. */
+    /** Returns the values of an expected header in their order; only the first 16 are kept. */
     List<String> values(String name) {
         return values.getOrDefault(name, List.of());
     }
@@ -103,7 +103,7 @@ final class HeaderScanner {
         return !contradiction;
     }
 
-    // By hand: an expression would be compiled for every answer.
+    // Tests for digits by hand, because a regex would be compiled for every answer.
     private static boolean isNumber(String value) {
         boolean digits = !value.isEmpty() && value.length() <= LONGEST_NUMBER;
         for (int i = 0; digits && i < value.length(); i++) {

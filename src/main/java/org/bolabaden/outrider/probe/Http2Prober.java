@@ -20,9 +20,8 @@ import java.time.Instant;
 import org.bolabaden.outrider.probe.FailureReason.Kind;
 
 /**
- * One request over HTTP/2 and its answer. Netty's codec makes frames of bytes and bytes of frames, in a channel that is no
- * connection; what the answer means is its {@link Answer}'s business. The peer's settings and pings are answered as they
- * come.
+ * One request over HTTP/2 and its answer. Netty's codec converts between bytes and frames in an embedded channel; an
+ * {@link Answer} judges the response. The peer's settings and pings are answered as they come.
  *
  * <p>A peer can make it hold one block of headers (16 KiB) and one frame (16 KiB), and have it read 256 KiB in all.
  */
@@ -40,25 +39,30 @@ final class Http2Prober implements Prober {
     private NextStep outcome = NextStep.LISTEN;
 
     /**
-     * What is asked; the same for all checks of a backend.
+     * The HTTP/2 request, which is the same for all checks of a backend.
      *
-     * @param headers with the pseudo-headers
-     * @param body may be empty
+     * @param headers the headers, including the pseudo-headers
+     * @param body the body, which may be empty
      */
     record Request(Http2Headers headers, ByteBuffer body) {
-        /** Whether the same check asks the same by it. */
+        /**
+         * Returns true if both requests have the same authority and scheme, which is all that can differ for one check.
+         */
         boolean same(Request other) {
             return AsciiString.contentEquals(headers.authority(), other.headers.authority())
                     && AsciiString.contentEquals(headers.scheme(), other.headers.scheme());
         }
     }
 
-    /** What comes back, as it comes; {@link NextStep#LISTEN}: nothing is decided. Not to be told anything after the last. */
+    /**
+     * Judges an HTTP/2 response as it arrives; {@link NextStep#LISTEN} means undecided. It must not be called after the
+     * last frame.
+     */
     interface Answer {
-        /** A block of headers: an interim answer's, the answer's own, or the trailers. */
+        /** Takes a block of headers: those of an interim response, of the final response, or the trailers. */
         NextStep headers(Http2Headers headers, boolean last);
 
-        /** A piece of the body; not to be kept. */
+        /** Takes a piece of the body. The buffer must not be kept. */
         NextStep data(ByteBuffer data, boolean last);
 
         /** The HTTP status; 0 while unknown. */
@@ -72,7 +76,7 @@ final class Http2Prober implements Prober {
 
     @Override
     public NextStep connected(Instant now, PeerDetails observed) {
-        // Of the heap, and dropped without being released: a check that is abandoned has nobody who could do that.
+        // Buffers come from the heap and are never released, because an abandoned check has no chance to release them.
         channel.config().setAllocator(new UnpooledByteBufAllocator(false, true));
         channel.pipeline().addLast(frames);
         try {
@@ -125,22 +129,22 @@ final class Http2Prober implements Prober {
                         .pushEnabled(false)
                         .maxConcurrentStreams(0)
                         .maxHeaderListSize(MOST_HEADER_BYTES))
-                .frameListener(new Ear())
+                .frameListener(new FrameListener())
                 .gracefulShutdownTimeoutMillis(0)
                 .build();
         handler.connection().addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream closed) {
-                // By us, for what came cannot be understood.
+                // If no verdict came first, our codec closed the stream because it could not understand the peer.
                 decide(new NextStep.Failed(Kind.PROTOCOL));
             }
         });
         return handler;
     }
 
-    private void decide(NextStep turn) {
+    private void decide(NextStep step) {
         if (outcome == NextStep.LISTEN) {
-            outcome = turn;
+            outcome = step;
         }
     }
 
@@ -154,8 +158,8 @@ final class Http2Prober implements Prober {
         return bytes.toByteArray();
     }
 
-    /** Hears what the peer says of our one stream. */
-    private final class Ear extends Http2FrameAdapter {
+    /** Receives the peer's frames for our one stream. */
+    private final class FrameListener extends Http2FrameAdapter {
         @Override
         public void onHeadersRead(
                 ChannelHandlerContext context, int id, Http2Headers headers, int padding, boolean last) {
@@ -182,7 +186,7 @@ final class Http2Prober implements Prober {
             if (outcome == NextStep.LISTEN) {
                 decide(answer.data(data.nioBuffer(), last));
             }
-            // All of it was taken: the peer may send as much again.
+            // Reporting all bytes as consumed lets the peer send as many again.
             return data.readableBytes() + padding;
         }
 
@@ -194,7 +198,7 @@ final class Http2Prober implements Prober {
         @Override
         public void onPushPromiseRead(
                 ChannelHandlerContext context, int id, int promised, Http2Headers headers, int padding) {
-            // Our settings, which came before the request, forbid it.
+            // Our settings, which were sent before the request, forbid server push.
             decide(new NextStep.Failed(Kind.PROTOCOL));
         }
 

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A check over HTTP/1.1, made over HTTP/2: its request is translated on the way out, and the answer on the way in, as a
- * gateway does it (RFC 9113 §8.3), so that one and the same judge hears both.
+ * Runs an HTTP/1.1 check over HTTP/2. It translates the request and the response as a gateway does (RFC 9113 §8.3), so
+ * that the same prober judges both versions.
  *
- * @param http1 what is asked, and how the answer is judged
- * @param scheme of the URL that is asked for
+ * @param http1 supplies the request and judges the response
+ * @param scheme the scheme of the requested URL
  */
 record Http2Source(Prober.Source http1, String scheme) implements Prober.Source {
-    // What holds for one connection alone.
+    // These headers apply to one HTTP/1.1 connection only, and are not translated.
     private static final Set<String> HOP_BY_HOP =
             Set.of("connection", "keep-alive", "proxy-connection", "transfer-encoding", "upgrade");
 
@@ -31,7 +31,7 @@ record Http2Source(Prober.Source http1, String scheme) implements Prober.Source 
         return other instanceof Http2Source http2 && scheme.equals(http2.scheme) && http1.saysTheSame(http2.http1);
     }
 
-    /** The conversation over HTTP/2 begins when the one over HTTP/1.1 has said its request. */
+    /** A prober that starts the HTTP/2 exchange once the HTTP/1.1 prober has produced its request. */
     private static final class Translated implements Prober {
         private final Prober http1;
         private final String scheme;
@@ -45,9 +45,9 @@ record Http2Source(Prober.Source http1, String scheme) implements Prober.Source 
 
         @Override
         public NextStep connected(Instant now, PeerDetails observed) {
-            NextStep turn = http1.connected(now, observed);
-            if (!(turn instanceof NextStep.Say said)) {
-                return turn;
+            NextStep step = http1.connected(now, observed);
+            if (!(step instanceof NextStep.Say said)) {
+                return step;
             }
             http2 = new Http2Prober(request(said, scheme), new Answer(http1));
             return http2.connected(now, observed);
@@ -55,10 +55,10 @@ record Http2Source(Prober.Source http1, String scheme) implements Prober.Source 
 
         @Override
         public NextStep received(ByteBuffer bytes) {
-            NextStep turn = http2.received(bytes);
-            return turn instanceof NextStep.Reconnect again
+            NextStep step = http2.received(bytes);
+            return step instanceof NextStep.Reconnect again
                     ? new NextStep.Reconnect(new Http2Source(again.next(), scheme))
-                    : turn;
+                    : step;
         }
 
         @Override
@@ -72,7 +72,7 @@ record Http2Source(Prober.Source http1, String scheme) implements Prober.Source 
         }
     }
 
-    /** Lines of ASCII, an empty one, and the body. */
+    /** Converts an HTTP/1.1 request (ASCII lines, an empty line, the body) into an HTTP/2 request. */
     private static Http2Prober.Request request(NextStep.Say said, String scheme) {
         ByteBuffer bytes = ByteBuffer.allocate(said.length());
         said.writeTo(bytes);
@@ -95,25 +95,25 @@ record Http2Source(Prober.Source http1, String scheme) implements Prober.Source 
         return new Http2Prober.Request(headers, bytes.position(end + 4).slice());
     }
 
-    /** Says over again in HTTP/1.1 what comes in HTTP/2; the body ends with the stream, or where its length says. */
+    /** Rewrites an HTTP/2 response as HTTP/1.1. The body ends with the stream, or at its announced length. */
     private record Answer(Prober http1) implements Http2Prober.Answer {
         @Override
         public NextStep headers(Http2Headers headers, boolean last) {
-            NextStep turn = NextStep.LISTEN;
+            NextStep step = NextStep.LISTEN;
             if (headers.status() != null) {
-                turn = Http2Status.of(headers) == 0
+                step = Http2Status.of(headers) == 0
                         ? new NextStep.Failed(FailureReason.Kind.PROTOCOL)
                         : http1.received(ByteBuffer.wrap(head(headers)));
             } else if (!last) {
                 return new NextStep.Failed(FailureReason.Kind.PROTOCOL);
             }
-            return last ? ended(turn) : turn;
+            return last ? ended(step) : step;
         }
 
         @Override
         public NextStep data(ByteBuffer data, boolean last) {
-            NextStep turn = data.hasRemaining() ? http1.received(data) : NextStep.LISTEN;
-            return last ? ended(turn) : turn;
+            NextStep step = data.hasRemaining() ? http1.received(data) : NextStep.LISTEN;
+            return last ? ended(step) : step;
         }
 
         @Override
@@ -121,8 +121,8 @@ record Http2Source(Prober.Source http1, String scheme) implements Prober.Source 
             return http1.status();
         }
 
-        private NextStep ended(NextStep turn) {
-            return turn == NextStep.LISTEN ? http1.endOfStream() : turn;
+        private NextStep ended(NextStep step) {
+            return step == NextStep.LISTEN ? http1.endOfStream() : step;
         }
 
         private static byte[] head(Http2Headers headers) {

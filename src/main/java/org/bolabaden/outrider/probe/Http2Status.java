@@ -6,7 +6,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 final class Http2Status {
     private Http2Status() {}
 
-    /** 100 to 999; 0: it has none that is one. */
+    /** Returns the status code from 100 to 999, or 0 if the headers have no valid one. */
     static int of(Http2Headers headers) {
         CharSequence status = headers.status();
         return status != null && status.toString().matches("[1-9][0-9]{2}") ? Integer.parseInt(status.toString()) : 0;

@@ -35,7 +35,7 @@ final class HttpMatcher {
             names.add(HeaderScanner.LOCATION);
         }
         this.headerNames = Set.copyOf(names);
-        // Each body has an empty text.
+        // An empty expected text is dropped, since every body contains it.
         this.text = expectation
                 .body()
                 .filter(expected -> !expected.isEmpty())
@@ -44,17 +44,17 @@ final class HttpMatcher {
         this.regex = expectation.bodyRegex().map(Regex::pattern).orElse(null);
     }
 
-    /** Whether the body matters. */
+    /** Returns true if the check has an expectation of the body. */
     boolean wantsBody() {
         return text != null || regex != null || !expectation.json().isEmpty();
     }
 
-    /** Whether any header matters, those that tell where the body ends among them. */
+    /** Returns true if the check needs any header, including those that tell where the body ends. */
     boolean wantsHeaders() {
         return wantsBody() || !headerNames.isEmpty();
     }
 
-    /** What judges the body; only to be asked for if there is something to judge. */
+    /** Creates the matcher for one response's body. Call it only if the check expects something of the body. */
     BodyMatcher judge() {
         BodyPattern alone = text;
         return alone != null && regex == null && expectation.json().isEmpty()
@@ -65,7 +65,7 @@ final class HttpMatcher {
     private static Map<String, Predicate<String>> ready(Map<String, HeaderValue> expected) {
         Map<String, Predicate<String>> ready = new LinkedHashMap<>();
         expected.forEach((name, value) -> ready.put(name.toLowerCase(Locale.ROOT), predicate(value)));
-        // Nearly all are, and there are two for each backend.
+        // Nearly all of these maps are empty and each backend has two, so the shared empty map saves memory.
         return ready.isEmpty() ? Map.of() : ready;
     }
 

@@ -11,18 +11,17 @@ import org.bolabaden.outrider.registry.Hops;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request, one answer; and where that is a redirect to follow, the next. Reads an HTTP/1.x answer as it comes, in pieces
- * of any size, and stops as soon as the verdict is certain: after the header block, or when a body is expected, when its text
- * has been found.
+ * Checks a backend with one HTTP/1.x request, and follows redirects if asked to. It reads the response in pieces of any
+ * size, and stops as soon as the verdict is certain: after the headers, or when the expected text is found in the body.
  *
- * <p>A status line alone is not enough, as half an answer is what a dying backend gives. Interim answers (1xx) are
- * skipped. It stores nothing that a peer could make grow, and gives up after 64 KiB of headers, interim ones included.
+ * <p>A status line alone is not enough, since a dying backend gives half an answer. Interim responses (1xx) are
+ * skipped. A peer cannot make it use unbounded memory: it gives up after 64 KiB of headers, interim ones included.
  */
 final class HttpProber implements Prober {
     static final int MOST_HEADER_BYTES = 64 * 1024;
-    /** This is not HTTP, or more of it than anybody needs. */
+    /** The failure for a response that is not HTTP, or is unreasonably long. */
     static final NextStep MALFORMED = new NextStep.Failed(Kind.PROTOCOL);
-    /** The stream ended in the middle. */
+    /** The failure for a response that ends in the middle. */
     static final NextStep TRUNCATED = new NextStep.Failed(Kind.RESET);
     /** The body is compressed, which was not asked for; it is not unpacked. */
     static final NextStep COMPRESSED = new NextStep.Failed(Kind.PROTOCOL, "compressed");
@@ -95,7 +94,7 @@ final class HttpProber implements Prober {
         return fits ? NextStep.LISTEN : MALFORMED;
     }
 
-    /** {@code HTTP/1.1 200 Whatever}. */
+    /** Takes one byte of a status line such as {@code HTTP/1.1 200 OK}, and returns false if it does not fit. */
     private boolean statusLine(byte read) {
         boolean digit = read >= '0' && read <= '9';
         if (lineBytes < VERSION.length()) {
@@ -113,7 +112,7 @@ final class HttpProber implements Prober {
     }
 
     private boolean headerLine(byte read) {
-        // A line that begins with a space goes on with the one before it (obsolete, but seen).
+        // A header line that begins with a space continues the previous one (obsolete, but still seen).
         headerLineIsWhole |= read == ':' || (lineBytes == 0 && (read == ' ' || read == '\t'));
         if (headers != null) {
             headers.accept(read);
@@ -138,7 +137,7 @@ final class HttpProber implements Prober {
     }
 
     private NextStep endOfHeaders() {
-        // 101 is the last thing said in HTTP, so it is an answer.
+        // Interim responses are skipped, except 101: nothing in HTTP follows it, so it is the final response.
         if (status < 200 && status != 101) {
             inStatusLine = true;
             status = 0;
@@ -165,8 +164,8 @@ final class HttpProber implements Prober {
         if (seen == null) {
             return NextStep.PASSED;
         }
-        NextStep told = judge(Kind.HEADER_MISMATCH, wanted.headers, seen);
-        return told == NextStep.PASSED && wanted.wantsBody() ? beginBody(seen) : told;
+        NextStep headerResult = judge(Kind.HEADER_MISMATCH, wanted.headers, seen);
+        return headerResult == NextStep.PASSED && wanted.wantsBody() ? beginBody(seen) : headerResult;
     }
 
     private static boolean isRedirect(int status) {
@@ -188,7 +187,9 @@ final class HttpProber implements Prober {
         };
     }
 
-    /** Whether all those headers are there; names the first that is not, or has another value. */
+    /**
+     * Passes if all expected headers are present with their values; otherwise fails with the first wrong header's name.
+     */
     private static NextStep judge(Kind kind, Map<String, Predicate<String>> expected, HeaderScanner seen) {
         for (Map.Entry<String, Predicate<String>> header : expected.entrySet()) {
             if (seen.values(header.getKey()).stream().noneMatch(header.getValue())) {
@@ -215,7 +216,7 @@ final class HttpProber implements Prober {
         private final int redirects;
 
         /**
-         * The first request of a check.
+         * Creates the source of a check's first request.
          *
          * @param scheme {@code http} or {@code https}
          * @param host the {@code Host} header

@@ -13,10 +13,10 @@ import org.bolabaden.outrider.registry.Hops;
  *
  * @param scheme {@code http} or {@code https}
  * @param host the {@code Host} header
- * @param headers all others, as they go out
+ * @param headers all other headers, as they are sent
  */
 record HttpRequest(String method, String path, String scheme, String host, Map<String, String> headers) {
-    /** A path that is not longer than what a user may write. */
+    /** A redirect's path may be as long as the path that a user may configure. */
     private static final int LONGEST_PATH = 1024;
 
     static HttpRequest of(
@@ -34,12 +34,12 @@ record HttpRequest(String method, String path, String scheme, String host, Map<S
         return new HttpRequest(asked.method(), asked.path(), scheme, host, headers);
     }
 
-    /** Whether it asks that node alone, and not those behind it. */
+    /** Returns true if the request has the hop header, so that the node answers itself and forwards to no other. */
     boolean countsHops() {
         return headers.containsKey(Hops.HEADER);
     }
 
-    /** The bytes. */
+    /** Encodes the request as it is sent. */
     byte[] bytes() {
         StringBuilder text = new StringBuilder()
                 .append(method)
@@ -55,13 +55,13 @@ record HttpRequest(String method, String path, String scheme, String host, Map<S
 
     /** Where a redirect leads. */
     sealed interface Redirection {
-        /** To the same origin: the request to make there. */
+        /** A redirect to the same origin, with the request to make there. */
         record Here(HttpRequest request) implements Redirection {}
 
-        /** To another origin, whose health is not asked for. */
+        /** A redirect to another origin, which the check does not follow. */
         record Elsewhere() implements Redirection {}
 
-        /** The header cannot be understood. */
+        /** A redirect whose {@code Location} header cannot be understood. */
         record Nowhere() implements Redirection {}
     }
 
@@ -87,7 +87,7 @@ record HttpRequest(String method, String path, String scheme, String host, Map<S
             return new Redirection.Elsewhere();
         }
         URI ascii = URI.create(there.toASCIIString());
-        // The JDK leaves the dots that lead out of the root, which are to be dropped (RFC 3986 §5.2.4).
+        // The JDK keeps ".." segments that lead above the root, which RFC 3986 §5.2.4 drops.
         String rooted = ascii.getRawPath().replaceFirst("^(/\\.\\.)+(?=/|$)", "");
         String target =
                 (rooted.isEmpty() ? "/" : rooted) + (ascii.getRawQuery() == null ? "" : "?" + ascii.getRawQuery());
@@ -98,7 +98,8 @@ record HttpRequest(String method, String path, String scheme, String host, Map<S
         return new Redirection.Here(new HttpRequest(see ? "GET" : method, target, scheme, host, headers));
     }
 
-    // By the authority: URI finds no host in a name with an underscore, as services have it.
+    // The origin is built from the authority, because URI finds no host in a name with an underscore, which services
+    // have.
     private static String origin(URI uri) {
         String origin = (uri.getScheme() + "://" + uri.getRawAuthority()).toLowerCase(Locale.ROOT);
         return origin.replaceFirst("^(http:.*):80$|^(https:.*):443$", "$1$2");

@@ -16,13 +16,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * This machine's place in the network.
+ * This machine's addresses and gateways.
  *
- * @param addresses its own, of all interfaces
+ * @param addresses the addresses of all its interfaces
  * @param gateways its default gateways
  */
 public record LocalNetwork(Set<InetAddress> addresses, List<InetAddress> gateways) {
-    /** Nothing known. */
+    /** The value before the network has been read. */
     public static final LocalNetwork UNKNOWN = new LocalNetwork(Set.of(), List.of());
 
     private static final Path IPV4 = Path.of("/proc/net/route");
@@ -34,10 +34,10 @@ public record LocalNetwork(Set<InetAddress> addresses, List<InetAddress> gateway
     }
 
     /**
-     * Reads it anew. Asks the kernel for every interface, which may take milliseconds: not for an event loop.
+     * Reads the addresses and gateways again. This may take milliseconds, so do not call it on an event loop.
      *
-     * <p>A link that is down takes its default route along, and that is when the gateway is wanted most: while there is
-     * none, those known before stay. What cannot be read stays as it was, too.
+     * <p>A link that goes down loses its default route, just when the gateway is needed most. So while there is no
+     * gateway, the previous ones are kept. Anything that cannot be read is kept too.
      */
     public LocalNetwork readAgain() {
         List<InetAddress> found = new ArrayList<>();
@@ -49,7 +49,9 @@ public record LocalNetwork(Set<InetAddress> addresses, List<InetAddress> gateway
                 found.isEmpty() ? gateways : found.stream().distinct().toList());
     }
 
-    /** Whether the address is another machine's: not loopback, not the unspecified one, and none of this machine's own. */
+    /**
+     * Whether the address is another machine's: not loopback, not the unspecified one, and none of this machine's own.
+     */
     public boolean isRemote(InetAddress address) {
         return !address.isLoopbackAddress() && !address.isAnyLocalAddress() && !addresses.contains(address);
     }
@@ -66,7 +68,7 @@ public record LocalNetwork(Set<InetAddress> addresses, List<InetAddress> gateway
         try (Stream<String> lines = Files.lines(table)) {
             return parse.apply(lines);
         } catch (IOException | UncheckedIOException notThere) {
-            // No Linux, or no IPv6.
+            // The routing table is missing on other systems than Linux, and without IPv6.
             return List.of();
         }
     }

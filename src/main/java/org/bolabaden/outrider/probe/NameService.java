@@ -8,13 +8,13 @@ import java.util.List;
 @FunctionalInterface
 interface NameService {
     /**
-     * All addresses, the one to prefer first; one at least.
+     * Returns the name's addresses, at least one, with the preferred address first.
      *
-     * @throws UnknownHostException when there is none, or nobody could tell
+     * @throws UnknownHostException if the name has no address, or no name server answered
      */
     List<InetAddress> resolve(String name) throws UnknownHostException;
 
-    /** What the machine uses: hosts file, DNS, in the order that the JDK gives. */
+    /** Returns the machine's resolver (hosts file and DNS), which gives addresses in the JDK's order. */
     static NameService ofTheMachine() {
         return name -> List.of(InetAddress.getAllByName(name));
     }

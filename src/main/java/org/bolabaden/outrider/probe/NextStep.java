@@ -11,20 +11,22 @@ sealed interface NextStep {
     /** The check has passed. */
     NextStep PASSED = new Passed();
 
-    /** Wait for what the peer says. */
+    /** The step of waiting for more bytes from the peer. */
     record Listen() implements NextStep {}
 
-    /** All that was asked for is there. */
+    /** The step that ends the check as passed. */
     record Passed() implements NextStep {}
 
-    /** Send, then listen. The bytes are made once and never change, so that one serves all checks of a backend. */
+    /**
+     * The step of sending bytes and then listening. It is immutable, so one instance serves all checks of a backend.
+     */
     final class Say implements NextStep {
         private final byte[] bytes;
 
         /**
-         * Says that.
+         * Creates the step that sends these bytes.
          *
-         * @param bytes one at least; not to be changed any more
+         * @param bytes at least one byte; the array must not be changed afterwards
          */
         Say(byte[] bytes) {
             this.bytes = bytes;
@@ -44,14 +46,14 @@ sealed interface NextStep {
     }
 
     /**
-     * Something slow is needed first: a file. The deadline stands still meanwhile, and the conversation is told
-     * {@link Prober#connected} once more when it is done.
+     * The step of doing slow work first, such as reading a file. The deadline is paused meanwhile, and
+     * {@link Prober#connected} is called again afterwards.
      *
-     * @param work run off the loop; must not throw
+     * @param work runs off the loop; must not throw
      */
     record Prepare(Runnable work) implements NextStep {}
 
-    /** The answer is elsewhere: the connection is closed, and on a new one that is said instead. The deadline stays. */
+    /** The step of closing the connection and continuing with another request on a new one. The deadline stays. */
     record Reconnect(Prober.Source next) implements NextStep {}
 
     /** The check has failed. */

@@ -5,8 +5,8 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 
 /**
- * Reports a trouble when it begins, and again only after a minute without it: what comes a thousand times a second must
- * not fill the log.
+ * Reports a problem when it begins, and again only after a minute without it, so that a problem which occurs a thousand
+ * times a second does not fill the log.
  */
 final class OncePerMinute {
     private static final long QUIET = TimeUnit.MINUTES.toNanos(1);

@@ -6,24 +6,24 @@ import java.util.Optional;
 /**
  * What a check saw of the peer besides its verdict.
  *
- * @param certificateExpiry until when the peer's certificate is valid; empty: no TLS
- * @param said one short line of visible characters, what the check's command said or how each of several checks ended;
- *     empty: neither
- * @param unheard whether nothing came from the peer itself: a command told of it, or a datagram was not answered
+ * @param certificateExpiry until when the peer's certificate is valid; empty without TLS
+ * @param said one short printable line: the output of the check's command, or the results of a combined check; else
+ *     empty
+ * @param unheard true if nothing came from the peer itself, because a command checked it or a datagram got no answer
  */
 public record PeerDetails(Optional<Instant> certificateExpiry, Optional<String> said, boolean unheard) {
-    /** What most checks see; one for all of them. */
+    /** The shared value for the many checks that see no details. */
     public static final PeerDetails NOTHING = new PeerDetails(Optional.empty(), Optional.empty(), false);
 
-    /** No answer to a datagram. */
+    /** The details of a check whose datagram got no answer. */
     static final PeerDetails SILENCE = new PeerDetails(Optional.empty(), Optional.empty(), true);
 
-    /** The certificate of a peer. */
+    /** Returns the details of a check that saw the peer's certificate. */
     static PeerDetails certificate(Optional<Instant> expiry) {
         return new PeerDetails(expiry, Optional.empty(), false);
     }
 
-    /** The words of a command. */
+    /** Returns the details of a check whose command printed this line. */
     static PeerDetails said(String line) {
         return new PeerDetails(Optional.empty(), Optional.of(line), true);
     }

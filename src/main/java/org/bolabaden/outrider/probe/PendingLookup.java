@@ -26,7 +26,7 @@ final class PendingLookup extends TimedTask {
         this.since = now;
     }
 
-    /** The part of its wait in which the look-up really ran. */
+    /** Returns the part of the check's wait in which the lookup really ran, in nanoseconds. */
     long nanos(long now) {
         return Math.min(lookup.nanos(), now - since);
     }
@@ -45,6 +45,6 @@ final class PendingLookup extends TimedTask {
 
     @Override
     void abandon() {
-        // The look-up goes on, for whoever asks next.
+        // The lookup goes on, and its result serves the next check.
     }
 }

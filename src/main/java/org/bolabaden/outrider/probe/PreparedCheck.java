@@ -22,21 +22,21 @@ final class PreparedCheck {
     final Backend backend;
     final long intervalNanos;
     final long timeoutNanos;
-    /** See {@link Check.Schedule#patience}; negative: it has none. */
+    /** The {@link Check.Schedule#patience} in nanoseconds; negative if the check has none. */
     final long patienceNanos;
-    /** Set when no name needs resolving. */
+    /** The address to connect to if it is an IP address; empty if a host name must be resolved. */
     final Optional<InetSocketAddress> literal;
-    /** Where it connects to: the backend's own address unless the check names another. */
+    /** Where the check connects: to the backend's own address, unless the check names another. */
     final Endpoint address;
-    /** Null: connecting is all there is. */
+    /** Creates the prober for each run; null if the check only connects. */
     final Prober.@Nullable Source conversations;
-    /** Whose certificate must be shown; null: no TLS. */
+    /** The identity that the backend must prove over TLS; null without TLS. */
     final @Nullable TlsPeer tls;
     /** The version of the PROXY protocol that each connection begins with; 0: none. */
     final int proxyProtocol;
-    /** Set when a command checks, and no connection of ours. */
+    /** The command of an {@code exec} check; null for the checks that Outrider makes itself. */
     private final @Nullable ExternalCommand command;
-    /** The checks that it consists of; empty: it is one. */
+    /** The parts of a composite check; empty for a simple check. */
     final List<PreparedCheck> parts;
 
     private PreparedCheck(Backend backend, Prober.@Nullable Source conversations, @Nullable TlsPeer tls) {
@@ -115,32 +115,35 @@ final class PreparedCheck {
         return patienceNanos >= 0;
     }
 
-    /** Whether a command checks, and no connection of ours. */
+    /** Returns true if an external command makes the check. */
     boolean runsCommand() {
         return command != null;
     }
 
-    /** Whether a connection is all that is asked for, and nothing is said over it. */
+    /** Returns true if the check only connects, and exchanges no data. */
     boolean asksForPortAlone() {
         return conversations == null && tls == null && command == null && parts.isEmpty();
     }
 
-    /** Whether datagrams are exchanged, and not a connection's bytes. */
+    /** Returns true if the check uses UDP. */
     boolean overDatagrams() {
         return conversations != null && conversations.overDatagrams();
     }
 
-    /** The command; only to be asked for when there is one. */
+    /** Returns the check's command. Call it only if {@link #runsCommand} is true. */
     ExternalCommand command() {
         return Objects.requireNonNull(command, "a check over a connection");
     }
 
-    /** Whether nothing is awaited before our own first bytes, or nothing at all. */
+    /** Returns true if the check sends the first bytes, or waits for no bytes at all. */
     boolean speaksFirst() {
         return tls != null || conversations == null || conversations.speaksFirst();
     }
 
-    /** Whether a check by that plan asks the same question at the same place, so that its answer holds for this one. */
+    /**
+     * Returns true if the other check sends the same request to the same address, so that its result holds for this
+     * one.
+     */
     boolean asksTheSame(PreparedCheck other) {
         return backend.check().equals(other.backend.check())
                 && address.equals(other.address)
@@ -151,15 +154,12 @@ final class PreparedCheck {
                 && IntStream.range(0, parts.size()).allMatch(i -> parts.get(i).asksTheSame(other.parts.get(i)));
     }
 
-    /** The names that it has resolved; an address is one too. */
+    /** Returns the hosts, names or addresses, that the check and its parts connect to. */
     Stream<String> hosts() {
         return Stream.concat(Stream.of(address.host()), parts.stream().flatMap(PreparedCheck::hosts));
     }
 
-    /**
-     * The name that a proxy looks up for itself, where that is not the very one whose address is found by this check; empty: there
-     * is none.
-     */
+    /** Returns the host name that a proxy resolves for itself, if this check does not resolve that same name. */
     Optional<String> proxied() {
         boolean elsewhere = backend.check().common().address().isPresent();
         String host = backend.url().isPresent()
@@ -170,7 +170,7 @@ final class PreparedCheck {
                 : Optional.empty();
     }
 
-    /** The check in a few words, for somebody who has several of them in front of him. */
+    /** Describes the check in a few words, to tell it from the other parts of a composite check. */
     String label() {
         Check check = backend.check();
         String what =
@@ -179,7 +179,7 @@ final class PreparedCheck {
         return common.elsewhere() ? what + " at " + common.of(backend.address()) : what;
     }
 
-    /** Another port than that of the traffic speaks TLS where a URL or the check says so. */
+    /** Returns true if the check uses TLS by default. A check of another port does so only if the backend has a URL. */
     private static boolean isTls(Backend backend) {
         return backend.tls()
                 && (backend.url().isPresent() || !backend.check().common().elsewhere());

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The numbers that other threads may look at. Written by the loop alone, and without fences, as a check costs little
- * more than one.
+ * The probe loop's counters, which other threads may read. Only the loop writes them, and without memory fences, since
+ * a whole check costs little more than a fence.
  */
 final class ProbeCounters {
     private final AtomicLong backends = new AtomicLong();

@@ -20,22 +20,21 @@ import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.Stage;
 
 /**
- * Checks backends on their schedules, on one thread and one selector: thousands of checks a second cost little more than
- * the system calls that they are made of.
+ * Checks backends on their schedules, on one thread and one selector: thousands of checks a second cost little more
+ * than the system calls that they are made of.
  *
- * <p>Each check has its own connection. Two checks of one backend overlap only while it is {@linkplain #suspect suspected}
- * or the listener asks for {@linkplain ProbeListener#oneMore one more};
- * a backend that hangs delays no other.
- * All methods may be called from any thread and return at once.
+ * <p>Each check has its own connection. Two checks of one backend overlap only while it is {@linkplain #suspect
+ * suspected} or the listener asks for {@linkplain ProbeListener#oneMore one more}; a backend that hangs delays no
+ * other. All methods may be called from any thread and return at once.
  */
 public final class ProbeEngine implements Stage {
-    private static final int MOST_ASKERS = 1024;
+    private static final int MOST_SINGLE_CHECKS = 1024;
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final ProbeSettings settings;
     private final Workers workers;
     private final ProbeCounters counters = new ProbeCounters();
-    private final Map<Long, CompletableFuture<ProbeResult>> askers = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<ProbeResult>> singleChecks = new ConcurrentHashMap<>();
     private final AtomicLong asked = new AtomicLong();
     private final ProbeLoop loop;
     private final Thread thread;
@@ -56,7 +55,7 @@ public final class ProbeEngine implements Stage {
     }
 
     /**
-     * Starts an engine with nothing on its schedule.
+     * Starts the probe engine with an empty schedule.
      *
      * @param listener takes the results of scheduled checks and says when the next is due
      * @param events hears of {@code probe_limited} and {@code probe_unlimited} (the system refuses sockets: checks are
@@ -83,17 +82,17 @@ public final class ProbeEngine implements Stage {
     }
 
     /**
-     * Makes these backends the schedule. Those that are on it with the same check go on undisturbed, removed ones end
-     * without a further result, and the first checks of new ones are spread over the first interval.
+     * Replaces the scheduled backends. Those with an unchanged check go on undisturbed, removed ones end without a
+     * further result, and the first checks of new ones are spread over the first interval.
      *
-     * @param backends in the registry's order, ids unique
+     * @param backends in the registry's order, with unique ids
      */
     public synchronized void replace(List<Backend> backends) {
         listed = prepared(backends);
         schedule();
     }
 
-    /** The same for checks that are of no backend of the registry; they stay through each {@link #replace}. */
+    /** Replaces the scheduled checks that belong to no backend of the registry. {@link #replace} leaves them alone. */
     public synchronized void beside(List<Backend> others) {
         unlisted = prepared(others);
         schedule();
@@ -117,16 +116,16 @@ public final class ProbeEngine implements Stage {
     }
 
     /**
-     * Has each of those checked within that time, spread over it by chance; what is due sooner stays so.
+     * Checks each backend at a random moment within the given time, unless it is due sooner.
      *
-     * @param backends those that are not on the schedule are left out
+     * @param backends those that are not on the schedule are ignored
      */
     public void within(Collection<BackendId> backends, Duration time) {
         List<BackendId> all = List.copyOf(backends);
         loop.post(() -> loop.roster().within(all, time.toNanos(), loop.now()));
     }
 
-    /** The same, and each of those checks is made although the listener may think that it knows the outcome. */
+    /** Works like {@link #within}, and each check is made even if the listener believes that it knows the outcome. */
     public void doubt(Collection<BackendId> backends, Duration time) {
         List<BackendId> all = List.copyOf(backends);
         loop.post(() -> all.forEach(loop.roster()::doubt));
@@ -134,43 +133,43 @@ public final class ProbeEngine implements Stage {
     }
 
     /**
-     * Checks a backend several times in short succession, for somebody has seen a sign that it fails: the one that is due
-     * next starts at once, the others beside it, so that a backend that hangs is known after one timeout and not after one
-     * a check. The results count as those of any check. Nothing happens when it is not on the schedule, or while that
-     * succession is under way already.
+     * Checks a backend several times in short succession, after a sign that it fails. The next regular check starts at
+     * once and the others run beside it, so a backend that hangs is detected after one timeout rather than one for each
+     * check. The results count like any others. Does nothing if the backend is not on the schedule, or while such a
+     * series is running.
      *
-     * @param checks how many; at least 1
-     * @param spacing from start to start
+     * @param checks how many checks to make; at least 1
+     * @param spacing the time from one start to the next
      */
     public void suspect(BackendId id, int checks, Duration spacing) {
         loop.post(() -> loop.roster().suspect(id, checks, spacing.toNanos(), loop.now()));
     }
 
     /**
-     * Checks a backend once, on the schedule or not. One that is on it is not checked twice at once: the result of the
-     * check under way is the answer.
+     * Checks a backend once, on the schedule or not. A scheduled backend is not checked twice at once: the result of
+     * the check under way is the answer.
      *
-     * @return the result, also when it is a failure; exceptional only when the engine closes (cancelled), when 1,024 are
-     *     waiting already, or when the schedule has the backend with another check
+     * @return the result, also when it is a failure; exceptional only when the engine closes (cancelled), when 1,024
+     *     are waiting already, or when the schedule has the backend with another check
      */
     public CompletionStage<ProbeResult> probeOnce(Backend backend) {
-        if (askers.size() >= MOST_ASKERS) {
+        if (singleChecks.size() >= MOST_SINGLE_CHECKS) {
             return CompletableFuture.failedFuture(
-                    new RejectedExecutionException("already " + MOST_ASKERS + " single checks under way"));
+                    new RejectedExecutionException("already " + MOST_SINGLE_CHECKS + " single checks under way"));
         }
         PreparedCheck plan = PreparedCheck.of(backend, settings);
-        CompletableFuture<ProbeResult> asker = new CompletableFuture<>();
+        CompletableFuture<ProbeResult> future = new CompletableFuture<>();
         long number = asked.incrementAndGet();
-        askers.put(number, asker);
-        CompletableFuture<ProbeResult> answer = asker.whenComplete((result, failure) -> askers.remove(number));
-        loop.post(() -> loop.roster().once(plan, asker, loop.now()));
+        singleChecks.put(number, future);
+        CompletableFuture<ProbeResult> answer = future.whenComplete((result, failure) -> singleChecks.remove(number));
+        loop.post(() -> loop.roster().once(plan, future, loop.now()));
         if (!thread.isAlive()) {
-            asker.cancel(false);
+            future.cancel(false);
         }
         return answer;
     }
 
-    /** How it is doing. */
+    /** Returns a snapshot of the engine's counters. */
     public ProbeStatistics statistics() {
         return counters.snapshot();
     }
@@ -185,6 +184,6 @@ public final class ProbeEngine implements Stage {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        askers.values().forEach(asker -> asker.cancel(false));
+        singleChecks.values().forEach(future -> future.cancel(false));
     }
 }

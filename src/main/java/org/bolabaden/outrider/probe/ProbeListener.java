@@ -4,36 +4,39 @@ import java.time.Duration;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.Backend;
 
-/** Takes the results. Called on the loop's thread, so it must be quick and must not block. */
+/** Receives the results of checks. It is called on the loop's thread, so it must be quick and must not block. */
 @FunctionalInterface
 public interface ProbeListener {
     /**
-     * A check has ended.
+     * Called when a check has ended.
      *
-     * @param backend as the registry has it
-     * @return from the start of that check to the start of the next; less than 10 ms counts as 10 ms. When that time has
-     *     passed already, the next check starts at once
+     * @param backend the backend as the registry has it
+     * @return the time from the start of this check to the start of the next, at least 10 ms. If that time has passed
+     *     already, the next check starts at once.
      */
     Duration onResult(Backend backend, ProbeResult result);
 
     /**
-     * A check starts, so many nanoseconds after it was due: what our own limits cost.
+     * Called when a check starts.
      *
-     * @param lateNanos 0 or more
+     * @param lateNanos how long after its due time it starts, because of our own limits; 0 or more
      */
     default void onStart(Backend backend, long lateNanos) {}
 
     /**
-     * A check that Outrider chose itself is due. The listener may know its outcome already.
+     * Called when a check that Outrider chose itself is due, so that the listener can skip it if it knows the outcome.
      *
-     * @param doubted whether it was asked for outside the schedule
-     * @return the time until it is due again; empty: it is made now
+     * @param doubted whether the check was requested outside the schedule
+     * @return the time until the check is due again; empty to make it now
      */
     default Optional<Duration> skip(Backend backend, boolean doubted) {
         return Optional.empty();
     }
 
-    /** After {@link #onResult} of a failed check: how soon one more is to start, whether or not the next has ended by then. */
+    /**
+     * Returns how soon an extra check should start after a failed one, even if the next regular check still runs.
+     * Called after {@link #onResult}.
+     */
     default Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
         return Optional.empty();
     }

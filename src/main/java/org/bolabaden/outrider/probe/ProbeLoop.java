@@ -17,25 +17,26 @@ import org.bolabaden.outrider.probe.socket.CheckSockets;
 import org.bolabaden.outrider.registry.AddressRule;
 
 /**
- * The one thread that does everything: it waits for sockets, reads what is there, then looks at deadlines, then starts
- * what is due. In this order, so that an answer which came while we were kept from running (a collection of garbage, a
- * suspended machine) counts although its deadline has passed; and everything in flight gets the lost time back.
+ * The one thread that runs all checks. Each turn waits for sockets, reads what has arrived, handles deadlines, and
+ * starts the checks that are due. In this order, an answer that came while the process was paused (garbage collection,
+ * a suspended machine) counts although its deadline has passed. Running checks also get the lost time back.
  */
 final class ProbeLoop implements Runnable {
-    /** It comes round this often with nothing to do, as a sign of life. */
+    /** An idle loop still turns this often, as a sign of life. */
     private static final long LONGEST_SLEEP = TimeUnit.SECONDS.toNanos(1);
 
-    /** With checks in flight more often, so that lost time is noticed while it is small. */
+    /** While checks are running the loop turns this often, so that lost time is noticed while it is small. */
     private static final long LONGEST_WAIT = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Time lost in one turn that is not worth giving back. */
+    /** If a turn loses less time than this, the checks' deadlines are not extended. */
     private static final long NEGLIGIBLE = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** A large direct buffer for the length of a call; one for all, as one thread does all. */
+    /**
+     * A large direct buffer that any check may use during one call; one is enough, since one thread runs all checks.
+     */
     final ByteBuffer scratch = ByteBuffer.allocateDirect(TlsConnection.LARGEST_READ);
 
-    // Bounded by who asks: schedules are made one after the other, and of each check one look-up or handshake comes
-    // back.
+    // The senders bound this queue: schedules come one at a time, and each check has one lookup or handshake pending.
     private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
     private final Executor workers;
     private final Resolver resolver;
@@ -70,14 +71,14 @@ final class ProbeLoop implements Runnable {
         this.bugs = new OncePerMinute(events);
         this.sockets = CheckSockets.open();
 
-        ResultDispatcher reports = new ResultDispatcher(listener, events);
+        ResultDispatcher dispatcher = new ResultDispatcher(listener, events);
         this.checks = new CheckScheduler(
                 settings.maxConcurrent(),
                 this,
                 resolver,
                 proxied,
                 workers.commands(),
-                reports,
+                dispatcher,
                 new ResourceLimits(events, counters, shortage));
     }
 
@@ -92,14 +93,15 @@ final class ProbeLoop implements Runnable {
         while (!closed) {
             try {
                 if (broken != null) {
-                    complain(broken);
+                    reportFailure(broken);
                     restart();
                     broken = null;
                 }
                 turn();
             } catch (Throwable bug) {
-                // Errors too: without this loop nobody would notice a dead backend any more. Said and mended after a
-                // pause, inside the try, as both may fail for the same reason (no memory, no descriptor).
+                // Errors are caught too, since without this loop no dead backend would be noticed. The report and the
+                // restart come after a pause, inside the try, as both may fail for the same reason (no memory, no
+                // descriptor).
                 broken = bug;
                 LockSupport.parkNanos(LONGEST_SLEEP);
             }
@@ -122,13 +124,13 @@ final class ProbeLoop implements Runnable {
         return checks.roster();
     }
 
-    /** Any thread: lets the loop end. */
+    /** Makes the loop end. Any thread may call it. */
     void close() {
         closed = true;
         sockets.wakeup();
     }
 
-    /** The nano clock. */
+    /** Returns {@link System#nanoTime()}. */
     long now() {
         return System.nanoTime();
     }
@@ -166,7 +168,7 @@ final class ProbeLoop implements Runnable {
         counters.turn(now, checks.roster().size(), checks.open());
     }
 
-    /** Makes those plans the schedule. */
+    /** Replaces the scheduled checks, and forgets the host names that they no longer use. */
     void schedule(List<PreparedCheck> plans) {
         checks.roster().replace(plans, now());
         Set<String> names = HashSet.newHashSet(plans.size());
@@ -176,12 +178,12 @@ final class ProbeLoop implements Runnable {
         proxied.retain(names);
     }
 
-    /** Its socket is ready. */
+    /** Continues a check whose socket is ready. */
     void ready(CheckConnection exchange) {
         try {
             exchange.ready();
         } catch (RuntimeException bug) {
-            complain(bug);
+            reportFailure(bug);
             checks.drop(exchange.target, now());
         }
     }
@@ -197,11 +199,11 @@ final class ProbeLoop implements Runnable {
         try {
             sockets.close();
         } catch (IOException e) {
-            complain(e);
+            reportFailure(e);
         }
     }
 
-    private void complain(Throwable bug) {
+    private void reportFailure(Throwable bug) {
         bugs.seen(Event.error("probe_loop_failed").reason(bug.toString()), now());
     }
 }

@@ -11,9 +11,9 @@ import java.util.stream.DoubleStream;
 import org.bolabaden.outrider.registry.Backend;
 
 /**
- * Counts checks: {@code outrider_probes_total{type,outcome}}, {@code outrider_probe_failures_total{type,reason}} and the
- * histograms {@code outrider_probe_duration_seconds{type}} and {@code outrider_probe_lateness_seconds}. Each meter is looked up
- * in the registry once, since this runs for every check.
+ * Counts checks: {@code outrider_probes_total{type,outcome}}, {@code outrider_probe_failures_total{type,reason}} and
+ * the histograms {@code outrider_probe_duration_seconds{type}} and {@code outrider_probe_lateness_seconds}. Each meter
+ * is looked up in the registry once, since this runs for every check.
  */
 public final class ProbeMetrics {
     private final MeterRegistry meters;
@@ -63,7 +63,7 @@ public final class ProbeMetrics {
         }
     }
 
-    /** The meters of a kind of check appear with its first result. */
+    /** Creates the metrics. The meters of a kind of check appear with its first result. */
     public ProbeMetrics(MeterRegistry meters) {
         this.meters = meters;
         this.lateness = histogram(
@@ -72,17 +72,20 @@ public final class ProbeMetrics {
                 .register(meters);
     }
 
-    /** A check of the backend has ended. */
+    /** Counts the result of a backend's check. */
     public void onResult(Backend backend, ProbeResult result) {
         types.computeIfAbsent(backend.check().type(), OfType::new).count(result);
     }
 
-    /** A check starts, so many nanoseconds after it was due. */
+    /** Records how many nanoseconds after its due time a check started. */
     public void onStart(long lateNanos) {
         lateness.record(Math.max(0, lateNanos), TimeUnit.NANOSECONDS);
     }
 
-    /** A check takes half a millisecond on a quiet LAN; 500 ms is the default timeout, and 60 s the longest allowed. */
+    /**
+     * Builds a histogram whose buckets span a check on a quiet LAN (0.5 ms), the default timeout (500 ms) and the
+     * longest timeout (60 s).
+     */
     private static Timer.Builder histogram(String name, String description) {
         return Timer.builder(name)
                 .description(description)

@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What one check saw.
+ * The result of one check.
  *
  * @param at when it started
  * @param timings how long its steps took
- * @param failure empty: it passed
+ * @param failure why it failed; empty if it passed
  * @param address the address that was connected to, which is where sessions go too; empty: the name did not resolve, or
  *     the check asks another host than the traffic's
  * @param status the HTTP status that came back; 0: none
@@ -23,12 +23,12 @@ public record ProbeResult(
         Optional<InetSocketAddress> address,
         int status,
         PeerDetails observed) {
-    // Nothing came back: the host may be dead, and so may the network. A name that is not resolved says nothing of the
-    // host, and the resolver that says so may be this machine's own.
+    // With these failures nothing came back, so the host or the network may be dead. DNS failures count too: they say
+    // nothing of the host, and may come from this machine's own resolver.
     private static final Set<FailureReason.Kind> SILENT =
             Set.of(FailureReason.Kind.CONNECT_TIMEOUT, FailureReason.Kind.UNREACHABLE, FailureReason.Kind.DNS);
 
-    /** A check that saw nothing else. */
+    /** Creates the result of a check that saw no further details of the peer. */
     public ProbeResult(
             Instant at,
             Timings timings,
@@ -38,13 +38,12 @@ public record ProbeResult(
         this(at, timings, failure, address, status, PeerDetails.NOTHING);
     }
 
-    /** Whether anything came from the backend's host, be it a refusal; not what a command says of it. */
+    /** Returns true if anything came from the backend's host, even a refusal. A command's report does not count. */
     public boolean answered() {
         return !observed.unheard()
                 && failure.map(FailureReason::kind).filter(SILENT::contains).isEmpty();
     }
 
-    /** Whether the check passed. */
     public boolean passed() {
         return failure.isEmpty();
     }

@@ -4,20 +4,20 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 
 /**
- * What is said over the connection of one check; a kind of check is one of these. It knows no sockets, clocks or threads:
- * it is told what happens and says what comes next. The {@link CheckConnection} has the connection, TLS, the deadline and the
- * timings. Not to be told anything after it has passed or failed.
+ * The protocol of one check; each kind of check has its own prober. A prober knows no sockets, clocks or threads: it is
+ * told what happens, and returns the next step. The {@link CheckConnection} has the connection, TLS, the deadline and
+ * the timings. A prober must not be called after it has passed or failed.
  */
 interface Prober {
     /**
-     * The connection is there, TLS included where it is wanted.
+     * Called when the connection is established, including TLS if it is used.
      *
      * @param now when the check started
-     * @param observed what is known of the peer by now
+     * @param observed what is known of the peer so far
      */
     NextStep connected(Instant now, PeerDetails observed);
 
-    /** The next bytes, one at least; what is not taken is gone. */
+    /** Takes the next bytes from the peer, at least one. Bytes that the prober leaves in the buffer are lost. */
     NextStep received(ByteBuffer bytes);
 
     /** The peer has closed its side. */
@@ -30,25 +30,28 @@ interface Prober {
         return 0;
     }
 
-    /** Makes the conversation of each check of a backend: what is the same for all of them is worked out once. */
+    /** Creates the prober for each check of a backend. What all these checks share is prepared once. */
     interface Source {
-        /** A new one. */
+        /** Creates the prober for one check. */
         Prober begin();
 
         /**
-         * Whether the first word is ours; false: the peer is waited for. The acknowledgement that ends the TCP handshake
-         * can only wait for our bytes if there are some.
+         * Returns true if we send the first bytes, false if the peer does. Only in the first case can the ACK that ends
+         * the TCP handshake be delayed to travel with our bytes.
          */
         default boolean speaksFirst() {
             return true;
         }
 
-        /** Whether it is said in datagrams, and not over a connection. */
+        /** Returns true if the prober uses UDP. */
         default boolean overDatagrams() {
             return false;
         }
 
-        /** Whether the other says the same to the same check, so that an answer to one is an answer to both. */
+        /**
+         * Returns true if the other source, made for an equal check, sends the same request, so that one result serves
+         * both.
+         */
         default boolean saysTheSame(Source other) {
             return true;
         }

@@ -5,20 +5,23 @@ import java.util.Set;
 import org.bolabaden.outrider.registry.AddressRule;
 
 /**
- * The names that a proxy looks up for itself, while the registry may not use all addresses: a check of another place, or of the
- * address that {@code nodes:} has, says nothing of where visitors are sent. Confined to the loop's thread.
+ * Watches the host names that a proxy resolves for itself while the registry may not use all addresses. A check of
+ * another host, or of the address under {@code nodes:}, does not show where the proxy sends clients. Confined to the
+ * loop's thread.
  *
- * @param resolver fails for a name that leads to what may not be used
+ * @param resolver fails for a name that resolves to a forbidden address
  */
 record ProxiedNames(Resolver resolver, AddressRule rule) {
-    /** What is known of the name that goes with a check; empty: it has none, or any is right. */
+    /**
+     * Resolves the name that the proxy uses for a check's backend; empty if it has none, or all addresses are allowed.
+     */
     Optional<Resolver.Answer> find(ScheduledCheck target, long now) {
         return rule.isLimited() && target.partOf == null
                 ? target.plan.proxied().map(name -> resolver.find(name, now))
                 : Optional.empty();
     }
 
-    /** Forgets all other names. */
+    /** Forgets all host names except the given ones. */
     void retain(Set<String> hosts) {
         resolver.retain(hosts);
     }

@@ -7,14 +7,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.bolabaden.outrider.probe.socket.CheckSocket;
 
-/** What a check says first to a backend that expects the PROXY protocol: the same as HAProxy's own checks. */
+/** The header that a check sends first to a backend that expects the PROXY protocol, as HAProxy's own checks do. */
 final class ProxyHeader {
-    // The signature, and the command LOCAL without addresses.
+    // The version 2 header: the signature, and the command LOCAL without addresses.
     private static final String BINARY = "\r\n\r\n\0\r\nQUIT\n \0\0\0";
 
     private ProxyHeader() {}
 
-    /** Over a connection that is new, and so has room for it. */
+    /** Sends the PROXY header. The connection must be new, so that the header fits its buffer. */
     static void send(int version, CheckSocket stream, InetSocketAddress peer) throws IOException {
         ByteBuffer header = StandardCharsets.US_ASCII.encode(version == 2 ? BINARY : line(stream.localAddress(), peer));
         stream.write(header);
@@ -23,7 +23,7 @@ final class ProxyHeader {
         }
     }
 
-    // With addresses: not every server takes UNKNOWN.
+    // The version 1 header gives real addresses, because not every server accepts UNKNOWN.
     private static String line(InetSocketAddress from, InetSocketAddress to) {
         return "PROXY " + (to.getAddress() instanceof Inet6Address ? "TCP6 " : "TCP4 ") + plain(from) + " " + plain(to)
                 + " " + from.getPort() + " " + to.getPort() + "\r\n";

@@ -11,11 +11,10 @@ import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.Stage;
 
 /**
- * Remembers how long the last {@value #REMEMBERED} checks of each listed backend took, for whoever wants to see a course
- * and not a value.
+ * Remembers how long the last {@value #REMEMBERED} checks of each listed backend took, to show a trend.
  *
- * <p>Two stores and a look-up a check, and some 200 bytes a backend; readers never wait,
- * and see a check that ends meanwhile or do not.
+ * <p>It costs two stores and a lookup for each check, and some 200 bytes for each backend. Readers never wait, and may
+ * or may not see a check that ends meanwhile.
  */
 public final class RecentChecks implements Stage {
     /** How many checks of a backend are remembered. */
@@ -29,13 +28,13 @@ public final class RecentChecks implements Stage {
     /** The last checks of one backend. Written by the probe loop alone. */
     private static final class Ring {
         private final int[] micros = new int[REMEMBERED];
-        // Written after the slot: who reads it sees what is in the slots.
+        // This count is written after the slot, so a thread that reads it also sees the slots.
         private volatile int ended;
 
         private void add(int took) {
             int at = ended;
             micros[at % REMEMBERED] = took;
-            // Stays in the second round for ever, where every slot is full.
+            // Once the ring is full, the count wraps within its second round, so it never overflows.
             ended = at + 1 == 2 * REMEMBERED ? REMEMBERED : at + 1;
         }
 
@@ -57,13 +56,13 @@ public final class RecentChecks implements Stage {
         replace(running.registry().backends());
     }
 
-    /** Makes these the backends that are remembered. What is known of those that stay is kept. */
+    /** Sets the backends whose checks are remembered. Backends that stay keep their history. */
     public void replace(List<Backend> listed) {
         listed.forEach(backend -> rings.computeIfAbsent(backend.id(), id -> new Ring()));
         rings.keySet().retainAll(listed.stream().map(Backend::id).collect(Collectors.toSet()));
     }
 
-    /** A check of the backend has ended. */
+    /** Records the duration of a backend's check. */
     public void onResult(Backend backend, ProbeResult result) {
         Ring ring = rings.get(backend.id());
         if (ring != null) {
@@ -72,7 +71,10 @@ public final class RecentChecks implements Stage {
         }
     }
 
-    /** How long its last checks took in microseconds, the oldest first; {@value #FAILED}: failed. A copy. */
+    /**
+     * Returns a copy of the backend's last check durations in microseconds, oldest first; {@value #FAILED} is a
+     * failure.
+     */
     public int[] micros(BackendId backend) {
         Ring ring = rings.get(backend);
         return ring == null ? new int[0] : ring.oldestFirst();

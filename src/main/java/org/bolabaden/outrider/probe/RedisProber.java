@@ -21,14 +21,20 @@ import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.secret.SecretFile;
 import org.jspecify.annotations.Nullable;
 
-/** Logs in if asked to, and asks {@code PING}, {@code ROLE} and {@code INFO replication} in one go. */
+/**
+ * Checks a Redis server. It sends {@code PING} and, as configured, {@code AUTH}, {@code ROLE} and {@code INFO
+ * replication} in one write.
+ */
 final class RedisProber implements Prober {
-    /** A Redis that answers, but not as it should; the detail says how. */
+    /** The failure of a Redis server that gives a wrong answer; the detail says what is wrong. */
     private static final Kind REDIS = new Kind("redis");
 
-    /** To AUTH, of a server that has no password, in all versions; a wrong one is WRONGPASS or, before 6.0, this too. */
+    /**
+     * The error code with which a server without a password refuses AUTH. A wrong password gives WRONGPASS, or this
+     * same code before Redis 6.0.
+     */
     private static final String NO_PASSWORD = "err";
-    /** INFO replication has a line for each replica. */
+    /** The largest answer that is accepted; {@code INFO replication} has a line for each replica. */
     static final int LARGEST_ANSWER = 64 * 1024;
 
     private final Source source;
@@ -40,7 +46,7 @@ final class RedisProber implements Prober {
         this.source = source;
     }
 
-    /** What was asked, and so what the next answer is to. */
+    /** The commands of a Redis check, queued to match each answer to its command. */
     private enum Question {
         AUTH,
         PING,
@@ -85,7 +91,7 @@ final class RedisProber implements Prober {
     private Optional<String> judge(Question question, Reply reply) {
         if (reply instanceof Reply.Refusal refusal) {
             if (question == Question.AUTH && refusal.code().equals(NO_PASSWORD)) {
-                // What comes next tells whether it needs none: a server that has no password answers all the same.
+                // The next answer tells whether the login was needed: a server without a password answers anyway.
                 refusedLogin = Optional.of(refusal.code());
                 return Optional.empty();
             }
@@ -103,7 +109,7 @@ final class RedisProber implements Prober {
         };
     }
 
-    /** {@code master, offset, [replicas]} or {@code slave, host, port, state, offset}. */
+    /** Judges the answer to ROLE: {@code master, offset, [replicas]} or {@code slave, host, port, state, offset}. */
     private Optional<String> role(Reply reply) {
         List<String> words = reply instanceof Reply.Several ? reply.words() : List.of();
         String said = words.isEmpty() ? "" : words.getFirst();
@@ -135,7 +141,8 @@ final class RedisProber implements Prober {
     }
 
     /**
-     * What is asked; has the password, which is read off the loop, and again after {@link #MEMORY} or a refusal.
+     * The commands of a backend's Redis check. The password is read off the loop, and again after {@link #MEMORY} or a
+     * refused login.
      */
     static final class Source implements Prober.Source {
         private static final Duration MEMORY = Duration.ofSeconds(10);
@@ -146,7 +153,7 @@ final class RedisProber implements Prober {
         private final List<Question> questions;
         private volatile @Nullable Introduction prepared;
 
-        /** The words of a check, as of then. */
+        /** The encoded commands of a check, and when their password was read. */
         private record Introduction(Instant at, NextStep words) {}
 
         Source(Check.Redis check) {
@@ -158,7 +165,7 @@ final class RedisProber implements Prober {
             check.maxLag().ifPresent(lag -> all.add(Question.INFO));
             this.questions = List.copyOf(all);
             if (check.login().isEmpty()) {
-                prepared = new Introduction(Instant.MAX, words(Optional.empty()));
+                prepared = new Introduction(Instant.MAX, commands(Optional.empty()));
             }
         }
 
@@ -185,9 +192,9 @@ final class RedisProber implements Prober {
         private NextStep withPassword() {
             Path file = check.login().orElseThrow().passwordFile();
             try {
-                return words(Optional.of(SecretFile.line(file, LONGEST_PASSWORD)));
+                return commands(Optional.of(SecretFile.line(file, LONGEST_PASSWORD)));
             } catch (IOException e) {
-                // The reason of the check that fails by it, so it is told where every failed check is.
+                // The error becomes the check's failure reason, and so is reported like any failed check.
                 return unreadable();
             }
         }
@@ -196,7 +203,7 @@ final class RedisProber implements Prober {
             return new NextStep.Failed(REDIS, "password_unreadable");
         }
 
-        private NextStep words(Optional<String> password) {
+        private NextStep commands(Optional<String> password) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
             for (Question question : questions) {
                 switch (question) {

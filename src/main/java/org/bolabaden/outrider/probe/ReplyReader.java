@@ -13,12 +13,12 @@ import org.bolabaden.outrider.redis.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the answers (RESP2) to a Redis check as they come, in pieces of any size. What an answer says of its own size makes nobody take that much
- * memory: a list grows as its values arrive, and beyond the limits it is nonsense.
+ * Parses the answers (RESP2) to a Redis check in pieces of any size. Memory is never allocated by a size that an answer
+ * claims: a list grows as its values arrive, and an answer beyond the limits is a protocol error.
  */
 final class ReplyReader {
     private static final int LONGEST_LINE = 64 * 1024;
-    // Fifty other sentinels with thirty fields of two words each are 3,000.
+    // The limit is ample: fifty Sentinels with thirty fields of two words each make 3,000 values.
     private static final int MOST_VALUES = 20_000;
     private static final int DEEPEST = 4;
     private static final String TYPES = "+-:$*";
@@ -28,7 +28,7 @@ final class ReplyReader {
     private byte[] bytes = new byte[512];
     private int filled;
     private int read;
-    // No line ends before this.
+    // The buffer has been searched up to this index without finding the end of a line.
     private int searched;
     private int taken;
     private int values;
@@ -38,9 +38,9 @@ final class ReplyReader {
     private record Open(int wanted, List<Reply> values) {}
 
     /**
-     * At the beginning of a connection.
+     * Creates a reader for a new connection.
      *
-     * @param most bytes of one answer
+     * @param most the most bytes that one answer may have
      */
     ReplyReader(int most) {
         this.most = most;
@@ -76,7 +76,7 @@ final class ReplyReader {
         return Optional.ofNullable(whole);
     }
 
-    /** Reads one value, or the head of a list; false: it is not there yet. */
+    /** Reads one value or the head of a list; returns false if it has not fully arrived. */
     private boolean step() throws RedisProtocolException {
         if (read < filled && TYPES.indexOf(bytes[read]) < 0) {
             throw new RedisProtocolException("it does not speak Redis' protocol");

@@ -19,23 +19,23 @@ import org.bolabaden.outrider.registry.AddressRule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names to addresses without ever blocking the loop: look-ups run elsewhere, one a name at a time, and their results
- * come back as loop work.
+ * Resolves host names without blocking the probe loop. Lookups run on other threads, one for each name at a time, and
+ * their results come back as work for the loop.
  *
- * <p>What was found is used for 10 s (for 1 s when a check has failed since), and after that at once still, while a new
- * look-up runs: for up to 5 minutes, so that a name server that is down or slow takes no backend out. A failure is remembered
- * for 1 s.
+ * <p>An address is fresh for 10 s, or for 1 s after a check of it has failed. After that it is still used while a new
+ * lookup runs, for up to 5 minutes, so that a name server that is down or slow takes no backend out. A failed lookup is
+ * remembered for 1 s.
  *
- * <p>"This name does not exist" ends it after 30 s, as HAProxy's own resolvers do: a zone has lost a record, and who is at the
- * address still answers. A private address ends after 3 s, enough for a hosts file that is written anew: it may be a container's that
- * is gone, and another's in a moment. It ends at once when a check of the address fails, or when another name
- * has the address: then the container is gone, and its address may be another's.
+ * <p>After the answer "no such name" the address is used for 30 s more, as by HAProxy's own resolvers: a zone may have
+ * lost a record while the server still answers. A private address is used for only 3 s, enough for a hosts file to be
+ * rewritten, since it may have belonged to a container that is gone. The address is dropped at once when a check of it
+ * fails or another name has it, because it may then be another container's.
  *
- * <p>A private address may be a container's, and be another container's a second after that one was made anew. The checks of
- * the old one then go on passing, and its visitors see another site. So private addresses are looked up again each second, or
- * more seldom where there are more than {@value #A_SECOND} names.
+ * <p>A second after a container is recreated, its private address may belong to another container. The old backend's
+ * checks then go on passing, and its clients see another site. So private addresses are looked up again each second, or
+ * less often if there are more than {@value #A_SECOND} names.
  *
- * <p>The address that serves is kept while it passes, so that round-robin DNS moves no sessions.
+ * <p>The address in use is kept while it passes, so that round-robin DNS moves no sessions.
  *
  * <p>Confined to the loop's thread.
  */
@@ -49,15 +49,15 @@ final class Resolver {
     /** How many look-ups of private addresses there may be in a second: one costs 0.1 ms of CPU, or 0.2 ms. */
     private static final int A_SECOND = 50;
 
-    /** The word of a failure that says nothing of the name: this process could not ask. */
+    /** The failure detail for a lookup that this process could not make, which says nothing about the name. */
     static final String NOT_ASKED = "not_asked";
 
-    /** Each address of a name is checked, and a name server can give thousands. */
+    /** Bounds the addresses kept for a name, since each is checked and a name server can return thousands. */
     private static final int MOST = 16;
 
     private static final String NOT_FOUND = "not_found";
 
-    /** The word of a name that leads to this node's loopback, which the registry may not use. */
+    /** The failure detail for a name that resolves to this node's loopback, which the registry may not use. */
     static final String LOOPBACK = "loopback";
 
     private final Map<String, Name> names = new HashMap<>();
@@ -74,13 +74,13 @@ final class Resolver {
     private final Moves moves;
 
     /**
-     * A resolver with nothing known.
+     * Creates a resolver with an empty cache.
      *
-     * @param shortage of descriptors, which a look-up needs: then this process could not ask. On a JVM, loading a class of its
-     *     own takes one too
-     * @param workers run look-ups, a bounded number at once
-     * @param patient run those of names that nobody could tell of the last time, which may take many seconds again: the
-     *     others shall not wait for them
+     * @param shortage tells whether descriptors ran out, so that a lookup could not be made. On a JVM, loading a class
+     *     takes a descriptor too.
+     * @param workers run lookups, a bounded number at once
+     * @param patient run the lookups of names that got no answer last time; these may take many seconds again, and must
+     *     not delay the others
      * @param loop hands work back to the loop's thread
      * @param moves is told, on the loop, of names that have lost an address
      */
@@ -110,13 +110,16 @@ final class Resolver {
 
     /** What is known of a name now. */
     sealed interface Answer {
-        /** Its addresses; one at least. */
+        /** The name has these addresses, at least one. */
         record Found(List<InetAddress> addresses) implements Answer {}
 
-        /** There is none: {@code not_found}, {@code failed} or {@link #NOT_ASKED}. */
+        /**
+         * The lookup gave no address. The word is {@code not_found}, {@code failed}, {@link #LOOPBACK} or
+         * {@link #NOT_ASKED}.
+         */
         record Failed(String word) implements Answer {}
 
-        /** It is being looked up. */
+        /** The name is being looked up. */
         record Pending(Lookup lookup) implements Answer {}
     }
 
@@ -128,7 +131,7 @@ final class Resolver {
         private volatile long nanos;
         private final List<Runnable> waiting = new ArrayList<>();
 
-        /** Whether a worker has begun; until then the time that passes is our own limit's. */
+        /** Returns true once a worker has begun the lookup; any wait before that is due to our own limit. */
         boolean begun() {
             return begunAt != NOT_YET;
         }
@@ -137,7 +140,7 @@ final class Resolver {
             return begunAt;
         }
 
-        /** How long it took; 0 before it is done. */
+        /** Returns how many nanoseconds the lookup took; 0 before it is done. */
         long nanos() {
             return nanos;
         }
@@ -152,10 +155,10 @@ final class Resolver {
         List<InetAddress> addresses = List.of();
         long foundAt;
 
-        /** How long after that the addresses are used. */
+        /** How long after {@code foundAt} the addresses may be used. */
         long usable = USABLE;
 
-        /** Whether what is there failed its check since it was found. */
+        /** True if a check of these addresses has failed since they were found. */
         boolean doubted;
 
         @Nullable
@@ -190,13 +193,13 @@ final class Resolver {
                 : FRESH;
     }
 
-    /** Whether it may be a container's: RFC 1918 and RFC 4193, or this machine's own. */
+    /** Returns true if the address may be a container's: private by RFC 1918 or RFC 4193, or loopback. */
     private static boolean isPrivate(InetAddress address) {
         boolean uniqueLocal = address instanceof Inet6Address && (address.getAddress()[0] & 0xfe) == 0xfc;
         return uniqueLocal || address.isSiteLocalAddress() || address.isLoopbackAddress();
     }
 
-    /** Looks the name up again with the next question, though its addresses are fresh: a check of them has failed. */
+    /** Has the name looked up again soon although its addresses are fresh, because a check of them has failed. */
     void refreshSoon(String host) {
         Name name = names.get(host);
         if (name != null) {
@@ -205,14 +208,14 @@ final class Resolver {
         }
     }
 
-    /** No longer uses the addresses of a name that does not exist any more; whoever asks next hears of it. */
+    /** Drops the addresses of a name that no longer exists, so that the next check learns of it. */
     private void drop(String host, Name name) {
         if (denied.remove(host) != null) {
             name.addresses = List.of();
         }
     }
 
-    /** Forgets all other names. */
+    /** Forgets all host names except the given ones. */
     void retain(Set<String> hosts) {
         denied.keySet().retainAll(hosts);
         names.entrySet().removeIf(entry -> !hosts.contains(entry.getKey()) && entry.getValue().lookup == null);
@@ -229,7 +232,7 @@ final class Resolver {
             Executor lane = "failed".equals(name.failure) ? patient : workers;
             lane.execute(() -> resolve(host, name, lookup));
         } catch (RejectedExecutionException e) {
-            // More names than the queue holds, or closing: the waiting checks end at their own deadlines.
+            // The executor refused the lookup, so the waiting checks end at their own deadlines.
             name.lookup = null;
         }
         return lookup;
@@ -274,7 +277,7 @@ final class Resolver {
         name.failure = word;
         name.failedAt = clock.getAsLong();
         if (word.equals(LOOPBACK)) {
-            // It leads elsewhere by now, and a proxy that looks it up for itself follows it at once.
+            // The name now resolves to loopback, and a proxy that resolves it for itself follows that at once.
             name.addresses = List.of();
         }
         if (word.equals(NOT_FOUND) && !name.addresses.isEmpty() && denied.putIfAbsent(host, name) == null) {
@@ -309,7 +312,10 @@ final class Resolver {
         lookup.waiting.forEach(Runnable::run);
     }
 
-    /** The JDK tells "no such name" (EAI_NONAME, EAI_NODATA) from "nobody answered" only in the text of libc. */
+    /**
+     * Classifies a failed lookup. The JDK tells "no such name" (EAI_NONAME, EAI_NODATA) from "no answer" only in libc's
+     * message.
+     */
     private static String word(Exception failure) {
         if (AddressRule.LOOPBACK.equals(failure.getMessage())) {
             return LOOPBACK;

@@ -5,16 +5,17 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 
 /**
- * What this process may not have: told when it begins, and when it has been over for a while. A check that meets a limit is
- * made later and counts for nobody. Confined to the loop's thread, but for the {@linkplain #shortage shortage}.
+ * Reports when checks hit a resource limit of this process, and when that has been over for a while. Such a check is
+ * made later, and counts against no backend. Confined to the loop's thread, except for the {@linkplain #shortage
+ * shortage}.
  */
 final class ResourceLimits {
-    /** Made beforehand, with a reason: on a JVM, loading a class takes a descriptor too. */
+    /** The event is created in advance, reason included, because on a JVM loading a class takes a descriptor too. */
     private static final Event LIMITED = Event.warn("probe_limited").reason("a limit of this process");
 
     private static final Event UNLIMITED = Event.info("probe_unlimited");
 
-    /** Long enough that a limit which is met now and then is one story. */
+    /** A limit counts as over after this quiet time, so that a limit which is hit now and then is reported once. */
     private static final long QUIET = TimeUnit.SECONDS.toNanos(10);
 
     private final EventSink events;
@@ -30,13 +31,13 @@ final class ResourceLimits {
         this.shortage = shortage;
     }
 
-    /** No descriptor was left for a check. */
+    /** Records that no descriptor was left for a check. */
     void outOfDescriptors(String what, long now) {
         shortage.seen(now);
         met(what, now);
     }
 
-    /** A check could not be made now. */
+    /** Records that a check had to be put off because of a limit. */
     void met(String what, long now) {
         counters.postponed();
         postponed++;
@@ -47,12 +48,12 @@ final class ResourceLimits {
         }
     }
 
-    /** Whether a check failed by what we could not read, and may have failed so for want of a descriptor. */
+    /** Returns true if the check failed on an unreadable file, and a lack of descriptors may be the cause. */
     boolean mayHaveCaused(CheckConnection exchange, FailureReason failure) {
         return failure.isOfOwnFile() && shortage.mayHaveCaused(exchange.openedNanos);
     }
 
-    /** Tells that it is over, if it is. */
+    /** Reports the end of the limit once no check has hit it for a while. */
     void look(long now) {
         if (limited && now - lastMet > QUIET) {
             limited = false;

@@ -8,9 +8,12 @@ import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 
-/** Hands results to whoever wants them, and survives a listener that throws. Confined to the loop's thread. */
+/**
+ * Hands check results to the listener and to callers that wait for them, and survives a listener that throws. Confined
+ * to the loop's thread.
+ */
 final class ResultDispatcher {
-    // A listener that asks for no delay at all would make us a flood.
+    // The least delay between checks, so that a listener that asks for none cannot flood a backend.
     private static final long LEAST_DELAY = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final ProbeListener listener;
@@ -26,7 +29,7 @@ final class ResultDispatcher {
             try {
                 listener.onStart(target.plan.backend, lateNanos);
             } catch (RuntimeException e) {
-                complain(e);
+                reportFailure(e);
             }
         }
     }
@@ -41,7 +44,7 @@ final class ResultDispatcher {
             Duration delay = listener.onResult(target.plan.backend, result);
             return Math.max(LEAST_DELAY, delay.toNanos());
         } catch (RuntimeException e) {
-            complain(e);
+            reportFailure(e);
             return target.plan.intervalNanos;
         }
     }
@@ -53,7 +56,7 @@ final class ResultDispatcher {
         try {
             return listener.skip(target.plan.backend, target.doubted || target.echoOf != null);
         } catch (RuntimeException e) {
-            complain(e);
+            reportFailure(e);
             return Optional.empty();
         }
     }
@@ -64,7 +67,7 @@ final class ResultDispatcher {
                 : listener.oneMore(target.plan.backend, result);
     }
 
-    /** A user's script may hold a lock, and fail when it meets itself. */
+    /** Returns true if the check runs a command. Such checks never overlap, since a user's script may hold a lock. */
     private static boolean runsCommand(PreparedCheck plan) {
         return plan.runsCommand() || plan.parts.stream().anyMatch(ResultDispatcher::runsCommand);
     }
@@ -75,11 +78,11 @@ final class ResultDispatcher {
         }
         List<CompletableFuture<ProbeResult>> askers = List.copyOf(target.askers);
         target.askers.clear();
-        // What hangs on these futures is not ours to run on the loop.
+        // The futures are completed on another thread, so that their callbacks do not run on the loop.
         Thread.startVirtualThread(() -> askers.forEach(asker -> asker.complete(result)));
     }
 
-    private void complain(RuntimeException failure) {
+    private void reportFailure(RuntimeException failure) {
         broken.seen(Event.error("probe_listener_failed").reason(failure.toString()), System.nanoTime());
     }
 }

@@ -12,29 +12,34 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A backend on the schedule, or one that somebody asked about once. In exactly one of four places: among the due ones
- * (idle), waiting for its name, waiting for a free connection, or in flight. So no two checks of it ever run at once.
+ * A scheduled check of a backend, or a check that was requested once. It is in exactly one of four states: waiting to
+ * be due, waiting for a lookup, waiting for a free connection, or running. So it never overlaps itself; a suspected
+ * backend's extra checks are separate instances.
  *
  * <p>Confined to the loop's thread.
  */
 final class ScheduledCheck extends DueQueue.Entry {
-    // A name may have had others before; then all of them prove themselves again.
+    // Bounds the addresses remembered for a name. Beyond it all are forgotten, and must prove themselves again.
     private static final int MOST_ADDRESSES = 32;
-    // As many as take a backend out by default, so that the checks which decide that are not held up.
+    // A backend counts as silent after as many timeouts as take it out by default, so the deciding checks are not held
+    // up.
     private static final int SILENT_AFTER = 3;
 
     PreparedCheck plan;
-    /** Whether it goes on after the check that runs; false: somebody asked once. */
+    /** True if the check repeats; false if it was requested once. */
     boolean regular;
-    /** Whether its next check was asked for outside the schedule. */
+    /** True if the next check was requested outside the schedule. */
     boolean doubted;
-    /** Set on one more check beside the regular ones of a suspected backend: reported, and not repeated. */
+    /**
+     * For an extra check of a suspected backend, the regular check that it runs beside. It is reported, but not
+     * repeated.
+     */
     final @Nullable ScheduledCheck echoOf;
-    /** Its echoes that are not over yet. */
+    /** The backend's extra checks that have not ended yet. */
     final List<ScheduledCheck> echoes = new ArrayList<>(0);
-    /** Set on one of several checks that are one. */
+    /** The combined check of which this check is a member, if any. */
     final @Nullable CombinedCheck partOf;
-    /** What it waits for, if it is under way. */
+    /** The lookup, connection or command that the running check waits for. */
     @Nullable
     TimedTask underWay;
 
@@ -42,7 +47,10 @@ final class ScheduledCheck extends DueQueue.Entry {
     long startedNanos;
     long dueNanos;
     long dnsNanos;
-    /** Its place in the order of a {@link ConcurrencyLimit}, and whether it waits or runs there among the checks of silent backends. */
+    /**
+     * The check's place in the order of a {@link ConcurrencyLimit}; the next field says whether it is queued there as
+     * silent.
+     */
     long arrival;
 
     boolean amongSilent;
@@ -51,7 +59,10 @@ final class ScheduledCheck extends DueQueue.Entry {
 
     private Optional<InetSocketAddress> address;
 
-    /** Of each address whose port alone is checked; kept by the whole, as its parts are made anew for each check. */
+    /**
+     * The hang-up history of each address of a port check. The whole check keeps it, since its parts are recreated each
+     * time.
+     */
     private @Nullable Map<InetSocketAddress, HangUpWatch> hangUps;
 
     ScheduledCheck(PreparedCheck plan, boolean regular) {
@@ -73,19 +84,19 @@ final class ScheduledCheck extends DueQueue.Entry {
         timeoutsInARow = regular ? SILENT_AFTER : 0;
     }
 
-    /** One more check of the same backend at the same place. */
+    /** Creates an extra check of the same backend at the same address. */
     ScheduledCheck echo() {
         ScheduledCheck echo = new ScheduledCheck(plan, false, this, null, address);
         echoes.add(echo);
         return echo;
     }
 
-    /** One of several checks that are one. */
+    /** Creates a member of a combined check. */
     static ScheduledCheck part(CombinedCheck round, PreparedCheck plan, Optional<InetSocketAddress> address) {
         return new ScheduledCheck(plan, false, null, round, address);
     }
 
-    /** Notes whether its check took the whole timeout. */
+    /** Records whether the last check ran into its timeout. */
     void ended(boolean timedOut) {
         timeoutsInARow = timedOut ? Math.min(SILENT_AFTER, timeoutsInARow + 1) : 0;
     }
@@ -95,12 +106,12 @@ final class ScheduledCheck extends DueQueue.Entry {
         return timeoutsInARow >= SILENT_AFTER;
     }
 
-    /** Itself, or the whole that it is part of. */
+    /** Returns the outermost check that this one is part of, or this check itself. */
     ScheduledCheck whole() {
         return partOf == null ? this : partOf.target.whole();
     }
 
-    /** Whether who accepts at that address hangs up, as far as it was seen. */
+    /** Returns the record of whether the peer at that address hangs up after accepting. */
     HangUpWatch hangUpsAt(InetSocketAddress peer) {
         ScheduledCheck whole = whole();
         Map<InetSocketAddress, HangUpWatch> known = whole.hangUps;
@@ -116,19 +127,21 @@ final class ScheduledCheck extends DueQueue.Entry {
         return address;
     }
 
-    /** What a result says of the address asked: nothing if another host than the traffic's is checked, for sessions are sent there. */
+    /**
+     * Returns the address for the check's result. Sessions are sent there, so it is empty if another host was checked.
+     */
     Optional<InetSocketAddress> reported(Optional<InetSocketAddress> asked) {
         return plan.backend.check().common().address().isPresent() ? Optional.empty() : asked;
     }
 
-    /** Takes the address; the same object stays as long as it is the same, as it goes into every result. */
+    /** Sets the resolved address. An unchanged address keeps its object, since it goes into every result. */
     void resolved(InetAddress resolved) {
         if (address.isEmpty() || !address.get().getAddress().equals(resolved)) {
             address = Optional.of(new InetSocketAddress(resolved, plan.address.port()));
         }
     }
 
-    /** Goes on by another plan; the address that served stays the one to prefer where the name is the same. */
+    /** Switches to another prepared check. The address in use stays preferred if the host name is the same. */
     void change(PreparedCheck other) {
         boolean stays = other.literal.isEmpty() && other.address.equals(plan.address);
         plan = other;

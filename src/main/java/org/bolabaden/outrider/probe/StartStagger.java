@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * When the first checks of new backends start: one stratum each, in order, over the first interval or over 20 ms a
- * backend if that is shorter. So three backends are known within 60 ms, and a thousand do not start as one burst that
- * would stay one burst at every interval to come. The first starts at once; the others somewhere in the first half of
- * their stratum, so that several nodes that start together do not knock in step.
+ * Spreads the first checks of new backends. Each gets a slot, in order, within the first interval, or 20 ms if that is
+ * shorter. So three backends are known within 60 ms, and a thousand do not start as one burst that recurs at every
+ * interval. The first check starts at once. The others start at a random time in the first half of their slot, so that
+ * nodes that start together do not check in step.
  */
 final class StartStagger {
     private static final long NANOS_PER_BACKEND = Duration.ofMillis(20).toNanos();
@@ -17,8 +17,8 @@ final class StartStagger {
     /**
      * The delay of the first check in nanoseconds.
      *
-     * @param index which of the new ones, from 0
-     * @param count how many new ones there are
+     * @param index which of the new backends, from 0
+     * @param count how many new backends there are
      * @param interval its regular interval in nanoseconds
      */
     static long firstDelay(int index, int count, long interval, RandomGenerator random) {

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.registry.EscapedBytes;
 import org.bolabaden.outrider.registry.TcpExpectation;
 import org.jspecify.annotations.Nullable;
 
-/** Perhaps some bytes out, then bytes in that have what is expected: for whatever protocol has a greeting. */
+/** Checks any protocol that has a greeting: it optionally sends some bytes, and then expects certain bytes back. */
 final class TcpProber implements Prober {
     static final int MOST_BYTES = 64 * 1024;
 
@@ -41,7 +41,7 @@ final class TcpProber implements Prober {
         return seen == 0 ? new NextStep.Failed(Kind.RESET) : listener.endOfStream();
     }
 
-    /** Says whether what comes is what was expected. */
+    /** Decides whether the bytes from the peer are the expected ones. */
     private sealed interface Listener {
         NextStep heard(ByteBuffer bytes);
 
@@ -60,7 +60,7 @@ final class TcpProber implements Prober {
         }
     }
 
-    /** A text: nothing is stored. */
+    /** Searches the peer's bytes for a plain text without storing them. */
     private static final class ForText implements Listener {
         private final BodyPattern pattern;
         private int matched;
@@ -91,7 +91,10 @@ final class TcpProber implements Prober {
         }
     }
 
-    /** An expression, tried with each piece that comes; of many small pieces only when there is twice as much. */
+    /**
+     * Tries a regex on the bytes received, after each piece. After many small pieces it tries only when the data has
+     * doubled.
+     */
     private static final class ForExpression implements Listener {
         private static final int MOST = 16 * 1024;
         private static final int MOST_TRIES = 64;
@@ -130,7 +133,7 @@ final class TcpProber implements Prober {
         }
     }
 
-    /** What is sent and awaited. */
+    /** The bytes that a backend's TCP check sends, and the answer that it expects. */
     static final class Source implements Prober.Source {
         private static final Listener ANYTHING = new AnythingGoes();
 
@@ -160,7 +163,7 @@ final class TcpProber implements Prober {
             return expected.get();
         }
 
-        /** Null: connecting is all there is. */
+        /** Returns the source for a TCP check, or null if the check only connects. */
         static @Nullable Source of(Check.Tcp check) {
             return check.send().isEmpty() && check.expect().isEmpty() ? null : new Source(check);
         }

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.probe;
 
-/** Something that is under way and must not take for ever. */
+/** A running part of a check, which has a deadline. */
 abstract class TimedTask extends DueQueue.Entry {
     final ScheduledCheck target;
 
@@ -8,9 +8,9 @@ abstract class TimedTask extends DueQueue.Entry {
         this.target = target;
     }
 
-    /** Its time has come. */
+    /** Called when the task's deadline has passed. */
     abstract void onTimeout(long now);
 
-    /** Ends it without a result: nobody wants to know any more. */
+    /** Ends the task without a result, because the result is no longer needed. */
     abstract void abandon();
 }

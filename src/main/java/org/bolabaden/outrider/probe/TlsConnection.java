@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * TLS over a non-blocking channel. The handshake asks for what it needs: to be called when the channel is readable or
- * writable, or to have a {@link #task} run off the loop (making the engine and verifying certificates take milliseconds).
+ * writable, or to have a {@link #task} run off the loop (making the engine and verifying certificates take
+ * milliseconds).
  *
  * <p>A hanging peer costs a small buffer: it grows only as records arrive that need it.
  */
@@ -46,7 +47,10 @@ final class TlsConnection implements Connection {
         this.engines = engines;
     }
 
-    /** The work that {@link Need#TASK} asked for; it alone may run on another thread, and nothing else meanwhile. */
+    /**
+     * Does the work that {@link Need#TASK} asked for. Only this method may run on another thread, and no other
+     * meanwhile.
+     */
     void task() {
         SSLEngine started = engine;
         if (started == null) {
@@ -86,7 +90,7 @@ final class TlsConnection implements Connection {
                     if (advanced(result) || needsUs()) {
                         continue;
                     }
-                    // One read a turn: a peer that floods us must not keep the loop from the others.
+                    // Each turn reads once, so that a peer that floods us cannot keep the loop from other checks.
                     if (!mayRead || fill() == 0) {
                         return Need.READABLE;
                     }
@@ -114,7 +118,7 @@ final class TlsConnection implements Connection {
         SSLEngineResult result = unwrap(into);
         while (advanced(result)) {
             if (result.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
-                // The peer asks for new keys.
+                // The peer has asked for a TLS key update, which must be answered.
                 wrap(NOTHING, ByteBuffer.allocate(engine().getSession().getPacketBufferSize()));
             }
             result = unwrap(into);
@@ -159,7 +163,7 @@ final class TlsConnection implements Connection {
         return encrypted;
     }
 
-    /** Takes one record, if a whole one is there. */
+    /** Decrypts one TLS record, if a whole one has arrived. */
     private SSLEngineResult unwrap(ByteBuffer into) throws IOException {
         encrypted.flip();
         try {
@@ -174,7 +178,7 @@ final class TlsConnection implements Connection {
         return moved && result.getStatus() == SSLEngineResult.Status.OK;
     }
 
-    /** Whether the next move is ours, so that waiting for the peer would be for ever. */
+    /** Returns true if the handshake's next step is ours, so that waiting for the peer would never end. */
     private boolean needsUs() {
         return switch (engine().getHandshakeStatus()) {
             case NEED_TASK, NEED_WRAP, FINISHED, NOT_HANDSHAKING -> true;

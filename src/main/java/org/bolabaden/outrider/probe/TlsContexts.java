@@ -22,15 +22,15 @@ import org.bolabaden.outrider.tls.PemFiles;
 import org.bolabaden.outrider.tls.PemFiles.Stamp;
 
 /**
- * Whom checks trust, the authorities of a CA file and nobody else or the system's, and the client certificate that they
- * show. A file is looked at for each check and read anew when it has changed, so that a new authority counts at once; one
- * that cannot be read is a failure and never means the system's authorities instead.
+ * Supplies the TLS contexts of checks: the trusted CAs (only those of a CA file, or else the system's) and the client
+ * certificate. A file is looked at for each check and read again when it has changed, so a new CA counts at once. An
+ * unreadable file fails the check; it never falls back to the system's CAs.
  */
 final class TlsContexts {
-    // A resumed session is not verified again, so that an expired certificate would pass for a day.
+    // Sessions expire soon, because a resumed one is not verified again: an expired certificate would pass for a day.
     private static final int SESSION_SECONDS = 60;
 
-    // More than any registry names; a registry that names new ones for ever must not fill the memory.
+    // Bounds the cached contexts, so that a registry that keeps naming new files cannot fill the memory.
     private static final int MOST_FILES = 1_000;
 
     private final Supplier<SSLContext> system;
@@ -41,9 +41,9 @@ final class TlsContexts {
     private record Loaded(List<Stamp> stamps, SSLContext context) {}
 
     /**
-     * Creates it.
+     * Creates an empty cache of TLS contexts.
      *
-     * @param system gives the trust in the system's authorities
+     * @param system supplies the context that trusts the system's CAs
      */
     TlsContexts(Supplier<SSLContext> system) {
         this.system = system;
@@ -52,7 +52,7 @@ final class TlsContexts {
     /**
      * Makes a client engine that accepts only a valid certificate for that peer; it may read files.
      *
-     * @throws PemFiles.UnreadableException when one cannot be used
+     * @throws PemFiles.UnreadableException if a CA or certificate file cannot be used
      */
     SSLEngine engine(TlsPeer peer, int port) throws SSLException {
         String name = peer.name();
@@ -63,7 +63,7 @@ final class TlsContexts {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
         }
         if (!HostName.isAddress(name)) {
-            // From bytes, as the other constructor refuses the underscores that Docker's names have.
+            // The name is passed as bytes, since the other constructor refuses the underscores in Docker's names.
             byte[] ascii = name.getBytes(StandardCharsets.US_ASCII);
             parameters.setServerNames(List.of(new SNIHostName(ascii)));
         }
@@ -104,7 +104,7 @@ final class TlsContexts {
         KeyManager[] keys = files.credentials.map(PemFiles::credentials).orElse(null);
         try {
             SSLContext context = SSLContext.getInstance("TLS");
-            // Without managers of its own it has the system's.
+            // With null trust managers the context trusts the system's CAs.
             context.init(keys, trust, null);
             context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
             return context;

@@ -5,13 +5,13 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.CheckTls;
 
 /**
- * Who must be at the other end of a check over TLS.
+ * The identity that a backend must prove in a check over TLS.
  *
- * @param name the host name that is asked for (SNI, unless it is an address) and that the certificate must have
- * @param authorities the PEM file with those who may have signed it; empty: the system's
- * @param credentials what is shown of ourselves; empty: nothing
- * @param http2 whether HTTP/2 is to be spoken, which is agreed on in the handshake (ALPN)
- * @param verified false: any certificate will do
+ * @param name the host name that the certificate must have; also sent as SNI, unless it is an address
+ * @param authorities the PEM file with the trusted CAs; empty for the system's
+ * @param credentials the client certificate to show, if any
+ * @param http2 whether HTTP/2 is negotiated in the handshake (ALPN)
+ * @param verified false if any certificate is accepted
  */
 record TlsPeer(
         String name,

@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Nothing is said: the handshake was the check, and the certificate must be valid for some time still. */
+/**
+ * A check that consists of the TLS handshake alone. The certificate must stay valid for at least {@code minValidity}.
+ */
 record TlsProber(Duration minValidity) implements Prober {
     @Override
     public NextStep connected(Instant now, PeerDetails observed) {
@@ -19,7 +21,6 @@ record TlsProber(Duration minValidity) implements Prober {
         throw new IllegalStateException("nothing is awaited");
     }
 
-    /** Makes them. */
     record Source(Duration minValidity) implements Prober.Source {
         @Override
         public Prober begin() {

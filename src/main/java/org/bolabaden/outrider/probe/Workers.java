@@ -7,23 +7,24 @@ import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.process.Commands;
 
 /**
- * The threads for what blocks or takes long. They exist only while needed: a node whose backends are addresses without
- * TLS has none.
+ * The probe engine's threads for work that blocks or takes long. They exist only while needed: a node whose backends
+ * are addresses without TLS has none.
  *
- * @param lookups resolve names
- * @param patient resolve names that nobody could tell of the last time; few, as a name server that is down holds each for many
- *     seconds
- * @param tls compute handshakes; as many as there are processors
- * @param commands run what checks are commands, each on a thread of its own
+ * @param lookups resolve host names
+ * @param patient resolve the names that got no answer last time; they are few, since a name server that is down holds
+ *     each for many seconds
+ * @param tls compute handshakes, with one thread for each processor
+ * @param commands run the commands of {@code exec} checks, each on its own thread
  */
 record Workers(
         NameService names, ExecutorService lookups, ExecutorService patient, ExecutorService tls, Commands commands)
         implements AutoCloseable {
-    // At the start, with a name server that is down, one in the hosts file waits behind as many others for ten seconds.
+    // If the name server is down at the start, a name in the hosts file waits ten seconds for every so many names
+    // before it.
     private static final int LOOKUPS = 16;
     private static final int PATIENT = 4;
 
-    // More than there are names or checks in flight. Were it ever full, the loop does the work itself: slow, not wrong.
+    // The queue holds more than all names or running checks. If it is ever full, the loop does the work itself, slowly.
     private static final int QUEUED = 65_536;
 
     static Workers start(NameService names) {

@@ -1,9 +1,10 @@
 /**
- * The second stage: asking. In come the registry's backends; out goes one
- * {@link org.bolabaden.outrider.probe.ProbeResult} a check, to one listener, which answers when the next is due.
+ * The second stage: checking backends. In come the registry's backends. Out goes one
+ * {@link org.bolabaden.outrider.probe.ProbeResult} for each check, to one listener, which answers when the next check
+ * is due.
  *
- * <p>Never two checks of one backend at once, never a failure that is our own limit's fault, never a blocked loop.
- * Nothing here judges: what three failures mean is the health stage's business.
+ * <p>Checks of one backend overlap only while a failure is being confirmed. Our own limits never make a check fail, and
+ * the loop never blocks. Nothing here judges: the health stage decides what three failures mean.
  */
 @NullMarked
 package org.bolabaden.outrider.probe;

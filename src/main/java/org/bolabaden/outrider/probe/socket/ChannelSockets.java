@@ -16,20 +16,23 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import jdk.net.ExtendedSocketOptions;
 
-/** By the JDK's channels: on every system, with more system calls than {@link EpollSockets}. */
+/**
+ * Check sockets that use the JDK's channels. They work on every system, with more system calls than
+ * {@link EpollSockets}.
+ */
 final class ChannelSockets implements CheckSockets {
 
     private final Selector selector;
 
     ChannelSockets() throws IOException {
-        // On a JVM, what the first socket loads takes descriptors too.
+        // A first socket is opened now, because on a JVM loading its classes takes descriptors too.
         SocketChannel.open().close();
         selector = Selector.open();
     }
 
     @Override
     public CheckSocket socket(InetSocketAddress peer, boolean datagrams) throws IOException {
-        // Without it the JDK opens IPv6 sockets for IPv4 too, which cost more system calls.
+        // Without an explicit family the JDK opens IPv6 sockets for IPv4 too, which cost more system calls.
         ProtocolFamily family =
                 peer.getAddress() instanceof Inet6Address ? StandardProtocolFamily.INET6 : StandardProtocolFamily.INET;
         return datagrams

@@ -5,18 +5,18 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ByteChannel;
 
 /**
- * A socket of TCP or UDP that never blocks, and fails with the exceptions of the JDK's channels. Confined to the thread that
- * selects.
+ * A socket of TCP or UDP that never blocks, and fails with the exceptions of the JDK's channels. Confined to the thread
+ * that selects.
  */
 public interface CheckSocket extends ByteChannel {
 
-    /** Of TCP, before it connects. */
+    /** The options of a TCP socket, which are set before it connects. */
     enum Flag {
-        /** {@code SO_LINGER} 0. */
+        /** Sets {@code SO_LINGER} to 0, so that closing sends a reset. */
         RESET_ON_CLOSE,
-        /** {@code TCP_QUICKACK} off, where the system has it. */
+        /** Turns {@code TCP_QUICKACK} off, where the system has it. */
         DELAY_ACKNOWLEDGEMENT,
-        /** {@code TCP_NODELAY}. */
+        /** Sets {@code TCP_NODELAY}. */
         NO_DELAY
     }
 
@@ -33,10 +33,10 @@ public interface CheckSocket extends ByteChannel {
     /** Begins to connect to its peer; false: await {@link Readiness#CONNECTED}, then {@link #finishConnect}. */
     boolean connect() throws IOException;
 
-    /** Whether it is connected by now. May be asked before anything is awaited. */
+    /** Returns true if the socket is connected by now. It may be called before any {@link #await}. */
     boolean finishConnect() throws IOException;
 
-    /** Has each {@link CheckSockets#select} run that, for as long as the socket is ready so. */
+    /** Makes each {@link CheckSockets#select} run the action for as long as the socket has that readiness. */
     void await(Readiness readiness, Runnable then) throws IOException;
 
     InetSocketAddress localAddress() throws IOException;

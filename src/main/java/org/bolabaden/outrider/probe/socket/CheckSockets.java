@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 
-/** The sockets of one thread, and its waiting for them. */
+/** Creates the check sockets of one thread, and waits until they are ready. */
 public interface CheckSockets extends Closeable {
 
-    /** By Linux's own calls where they are to be had, else, and with {@code -Doutrider.sockets=jdk}, by the JDK's channels. */
+    /** Uses Linux's system calls where available; else, and with {@code -Doutrider.sockets=jdk}, the JDK's channels. */
     static CheckSockets open() throws IOException {
         Optional<SystemCalls> calls =
                 "jdk".equals(System.getProperty("outrider.sockets")) ? Optional.empty() : SystemCalls.ofThisMachine();
@@ -16,15 +16,15 @@ public interface CheckSockets extends Closeable {
     }
 
     /**
-     * One for that peer, not connected yet.
+     * Creates an unconnected socket for the peer.
      *
      * @throws UnsupportedOperationException for an IPv6 address on a machine without IPv6
      */
     CheckSocket socket(InetSocketAddress peer, boolean datagrams) throws IOException;
 
-    /** Waits until a socket is ready, at most so long, and runs what each that is ready was given. */
+    /** Waits up to the given time until a socket is ready, and runs the action of each ready socket. */
     void select(long millis) throws IOException;
 
-    /** Any thread: ends the wait, or the next one. */
+    /** Ends the current wait in {@link #select}, or else the next one. Any thread may call it. */
     void wakeup();
 }

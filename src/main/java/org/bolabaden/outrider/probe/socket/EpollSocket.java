@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import org.jspecify.annotations.Nullable;
 
-/** One of {@link EpollSockets}. It is ready from an event of epoll until a call says that it would block. */
+/** A socket of {@link EpollSockets}. It counts as ready from an epoll event until a call says that it would block. */
 final class EpollSocket implements CheckSocket {
 
     private static final int SYS_SOCKET = 41;
@@ -72,7 +72,10 @@ final class EpollSocket implements CheckSocket {
         this.descriptor = Errno.checked(result);
     }
 
-    /** The memory of the calls. After the close it may be gone, and the descriptor another file's. */
+    /**
+     * Returns the memory for system calls. It throws after close, when the memory may be freed and the descriptor
+     * reused.
+     */
     private ByteBuffer memory() throws ClosedChannelException {
         if (closed) {
             throw new ClosedChannelException();
@@ -89,7 +92,7 @@ final class EpollSocket implements CheckSocket {
         }
     }
 
-    /** The second number is the seconds of struct linger; the others do not read it. */
+    /** Sets a socket option. The second int is the seconds of {@code struct linger}, which other options ignore. */
     private int set(int level, int name, int value) throws IOException {
         memory().putInt(ARGUMENT, value).putInt(ARGUMENT + 4, 0);
         return calls.call(SYS_SETSOCKOPT, descriptor, level, name, argument, 2L * Integer.BYTES);
@@ -110,7 +113,7 @@ final class EpollSocket implements CheckSocket {
     @Override
     public boolean finishConnect() throws IOException {
         if (then == null) {
-            // Epoll does not know it yet. Asked again, Linux tells how the first time went.
+            // The socket is not registered with epoll yet. A second connect makes Linux report how the first one went.
             return connect();
         }
         if ((ready & EPOLLERR_OR_HUP) != 0) {
@@ -179,13 +182,13 @@ final class EpollSocket implements CheckSocket {
         enqueueIfReady();
     }
 
-    /** What epoll says of it. An error is met by whichever call comes next. */
+    /** Records epoll's events for this socket. An error makes it ready both ways, so that the next call reports it. */
     void became(int events) {
         ready |= (events & EPOLLERR_OR_HUP) == 0 ? events : events | EPOLLIN | EPOLLOUT;
         enqueueIfReady();
     }
 
-    /** It is its turn. */
+    /** Runs the waiting action if the socket is still ready for it. */
     void run() {
         queued = false;
         if ((ready & awaited) != 0 && then != null) {

@@ -10,8 +10,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * By Linux's own calls. A socket is registered once, for both directions and edge-triggered, and leaves epoll by being closed;
- * it remembers itself what it is ready for.
+ * Check sockets that use Linux's system calls directly. A socket is registered with epoll once, edge-triggered and for
+ * both directions, and leaves it by being closed. Each socket remembers what it is ready for.
  */
 final class EpollSockets implements CheckSockets {
 
@@ -51,9 +51,9 @@ final class EpollSockets implements CheckSockets {
         waker = calls.call(SYS_EVENTFD2, 0, NONBLOCK_CLOEXEC, 0, 0, 0);
         try {
             Errno.checked(epoll);
-            // Never read: each write is an edge.
+            // The eventfd is never read: each write to it is a new edge.
             watch(Errno.checked(waker), 0, EPOLLIN);
-            // On a JVM, what the first socket loads takes descriptors too.
+            // A first socket is opened now, because on a JVM loading its classes takes descriptors too.
             socket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), false)
                     .close();
         } catch (IOException refused) {
@@ -93,7 +93,8 @@ final class EpollSockets implements CheckSockets {
         int result = calls.await(
                 SYS_EPOLL_WAIT, epoll, calls.address() + ARGUMENT, MOST_EVENTS, ready.isEmpty() ? millis : 0);
         if (result == Errno.EINTR) {
-            // As after SIGSTOP and SIGCONT: what came meanwhile is read before the caller looks at its deadlines.
+            // After an interruption, as by SIGSTOP and SIGCONT, events are fetched before the caller looks at its
+            // deadlines.
             result = calls.call(SYS_EPOLL_WAIT, epoll, calls.address() + ARGUMENT, MOST_EVENTS, 0, 0);
         }
         ByteBuffer events = calls.memory();
@@ -101,13 +102,13 @@ final class EpollSockets implements CheckSockets {
         for (int at = ARGUMENT; at < end; at += EVENT_BYTES) {
             int descriptor = events.getInt(at + 4);
             EpollSocket socket = descriptor < byDescriptor.length ? byDescriptor[descriptor] : null;
-            // A child process keeps closed sockets in epoll until its exec, while their descriptors are others'
-            // already.
+            // The serial number is compared, because a child process keeps closed sockets in epoll until its exec,
+            // while their descriptors are already reused.
             if (socket != null && socket.serial == events.getInt(at + 8)) {
                 socket.became(events.getInt(at));
             }
         }
-        // Once each: a peer that floods us must not keep the loop from the others.
+        // Each ready socket runs once, so that a peer that floods us cannot keep the loop from other checks.
         for (int left = ready.size(); left > 0; left--) {
             ready.remove().run();
         }

@@ -6,7 +6,7 @@ import java.net.NoRouteToHostException;
 import java.net.PortUnreachableException;
 import java.net.SocketException;
 
-/** How a system call fails, negated as {@link SystemCalls} returns it. */
+/** Linux's error numbers, negated as {@link SystemCalls} returns them. */
 final class Errno {
 
     static final int EINTR = -4;
@@ -27,12 +27,12 @@ final class Errno {
 
     private Errno() {}
 
-    /** The result, unless it is an error. */
+    /** Returns a system call's result, or throws if it is an error number. */
     static int checked(int result) throws IOException {
         return checked(result, false);
     }
 
-    /** The same, with the exception that a channel of that kind throws. */
+    /** Returns a system call's result, or throws the exception that the JDK's TCP or UDP channel would throw. */
     static int checked(int result, boolean datagrams) throws IOException {
         if (result >= 0) {
             return result;

@@ -11,12 +11,12 @@ import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** By the Foreign Function API, on a JVM. */
+/** Makes system calls through the Foreign Function API, on a JVM. */
 final class ForeignCalls implements SystemCalls {
 
     private static final MethodHandle SYSCALL = link();
 
-    // On Linux, errno is all of that state.
+    // On Linux, the captured call state consists of errno alone.
     private static final ThreadLocal<MemorySegment> ERRNO =
             ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(Linker.Option.captureStateLayout()));
 

@@ -7,14 +7,17 @@ import org.graalvm.nativeimage.c.function.CFunction;
 import org.graalvm.nativeimage.c.type.CIntPointer;
 import org.graalvm.nativeimage.c.type.CTypeConversion;
 
-/** Linked into the native executable. Every native-image can do that; not every one has the Foreign Function API. */
+/**
+ * Makes system calls through functions linked into the native executable. Every native-image can do that, while not
+ * every one has the Foreign Function API.
+ */
 final class LinkedCalls implements SystemCalls {
 
     private final CIntPointer start = UnmanagedMemory.calloc(MEMORY_BYTES);
     private final ByteBuffer memory =
             CTypeConversion.asByteBuffer(start, MEMORY_BYTES).order(ByteOrder.nativeOrder());
 
-    // A collection of garbage waits for it to return.
+    // This call makes no thread transition, so a garbage collection waits for it to return.
     @CFunction(value = "syscall", transition = CFunction.Transition.NO_TRANSITION)
     private static native long quick(
             long number, long first, long second, long third, long fourth, long fifth, long sixth);

@@ -7,10 +7,13 @@ import org.bolabaden.outrider.process.Build;
 /** Linux's {@code syscall(2)} on x86-64, and a piece of memory that the calls' arguments can point into. */
 interface SystemCalls {
 
-    /** More than the largest datagram. */
+    /** The size of the memory for arguments, which holds the largest datagram. */
     int MEMORY_BYTES = 65 * 1024;
 
-    /** Empty on another system, and on a JVM without {@code --enable-native-access}, which our jar's manifest has. */
+    /**
+     * Returns the system calls; empty except on Linux x86-64, and on a JVM without {@code --enable-native-access},
+     * which our jar's manifest sets.
+     */
     static Optional<SystemCalls> ofThisMachine() {
         if (!"Linux".equals(System.getProperty("os.name")) || !"amd64".equals(System.getProperty("os.arch"))) {
             return Optional.empty();
@@ -23,18 +26,18 @@ interface SystemCalls {
                 : Optional.empty();
     }
 
-    /** The result of a call that returns at once, or its {@code errno} negated. Any thread. */
+    /** Makes a system call that does not block, and returns its result or its negated {@code errno}. Thread-safe. */
     int call(int number, long first, long second, long third, long fourth, long fifth);
 
-    /** The same of one that may wait. */
+    /** Makes a system call that may block, and returns its result or its negated {@code errno}. */
     int await(int number, long first, long second, long third, long fourth);
 
-    /** In the machine's byte order. */
+    /** Returns the memory for the calls' arguments, in the machine's byte order. */
     ByteBuffer memory();
 
-    /** Where the memory begins. */
+    /** Returns the native address of {@link #memory}. */
     long address();
 
-    /** After the last call. */
+    /** Frees the memory; no call may follow. */
     void free();
 }
