@@ -19,7 +19,7 @@ import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.tls.PemFiles;
 
-/** Judges what a proxy shows for a name as a browser does, and says what to do. */
+/** Judges the certificate that a proxy shows for a name as a browser does, and says how to mend a fault. */
 final class CertificateFaults {
     private static final Integer DNS_NAME = 2;
     private static final int LONGEST_NAME = 120;
@@ -29,9 +29,9 @@ final class CertificateFaults {
     private CertificateFaults() {}
 
     /**
-     * Returns the first fault.
+     * Returns the first fault of the certificate chain.
      *
-     * @param proxy its name, for people
+     * @param proxy the proxy's name, for messages
      * @param trusted tells whether a known authority has signed the chain
      */
     static Optional<DoorFault> of(
@@ -49,7 +49,7 @@ final class CertificateFaults {
             return Optional.of(new DoorFault(
                     "wrong_certificate",
                     "a certificate for another name",
-                    proxy + " shows " + words(leaf.getSubjectX500Principal().getName()) + ", which browsers refuse",
+                    proxy + " shows " + quoted(leaf.getSubjectX500Principal().getName()) + ", which browsers refuse",
                     "Give " + proxy + " a certificate for the name. Its log says why an order has failed."
                             + BEHIND_A_CDN,
                     false));
@@ -83,17 +83,19 @@ final class CertificateFaults {
                 "untrusted",
                 "an untrusted certificate",
                 "the certificate that " + proxy + " shows is signed by "
-                        + words(leaf.getIssuerX500Principal().getName()) + ", which is no known authority",
+                        + quoted(leaf.getIssuerX500Principal().getName()) + ", which is no known authority",
                 "Give " + proxy + " the whole chain of a public authority. If your visitors trust this one, name it in"
                         + " health_checks.front_door.ca_file." + BEHIND_A_CDN,
                 false));
     }
 
-    private static String words(String name) {
+    private static String quoted(String name) {
         return "'" + PrintableText.line(name, LONGEST_NAME) + "'";
     }
 
-    /** Browsers ignore the common name, and a star stands for one label. */
+    /**
+     * Returns true if the certificate covers the host. As in browsers, the common name is ignored and * is one label.
+     */
     private static boolean covers(X509Certificate leaf, String host) {
         String wildcard = host.replaceFirst("^[^.]+", "*");
         try {
@@ -119,7 +121,7 @@ final class CertificateFaults {
 
     private static boolean accepts(Authorities authorities, ShownChain shown) {
         try {
-            // With this word the key's usage is checked as in TLS 1.3.
+            // With the auth type "UNKNOWN", the JDK checks the key's usage as for TLS 1.3.
             ((X509TrustManager) authorities.read()[0])
                     .checkServerTrusted(shown.chain().toArray(X509Certificate[]::new), "UNKNOWN");
             return true;

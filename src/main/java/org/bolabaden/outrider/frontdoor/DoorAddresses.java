@@ -23,7 +23,7 @@ public final class DoorAddresses {
 
     private DoorAddresses() {}
 
-    /** Empty if Outrider writes no such bind. */
+    /** Returns where HAProxy takes HTTPS, or empty if Outrider writes no HTTPS bind for it. */
     public static Optional<Endpoint> ofHaproxy(NodeSettings settings) {
         boolean bound =
                 settings.templates().stream().anyMatch(one -> one.input().equals(HAPROXY_HTTP))
@@ -38,7 +38,10 @@ public final class DoorAddresses {
                 .filter(_ -> bound);
     }
 
-    /** With discovery that is the edge, which may be a published port. Without, it is the entry point's port at the host of the API. */
+    /**
+     * Returns where Traefik takes HTTPS. With discovery that is the node's edge, which may be a published port;
+     * otherwise it is the entry point's port at the host of Traefik's API.
+     */
     static Optional<Endpoint> ofTraefik(Configuration running, EntryPoint entryPoint) {
         NodeSettings settings = running.settings();
         if (settings.discovery().isPresent()) {

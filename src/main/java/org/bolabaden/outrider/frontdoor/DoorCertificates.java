@@ -16,14 +16,15 @@ import org.bolabaden.outrider.registry.Endpoint;
 /**
  * Knows the certificate that each name gets at this node's edge, at the cost of few handshakes. Not thread-safe.
  *
- * <p>A new name gets a handshake at once. After that the names take turns, one every five seconds, and each certificate has its turn
- * before any has a second. If a name's certificate has changed, all names that had the same one are asked again.
+ * <p>A new name gets a handshake at once. After that the names take turns, one every five seconds, and each certificate
+ * has its turn before any has a second. If a name's certificate has changed, all names that had the same one are asked
+ * again.
  */
 final class DoorCertificates {
     private static final Duration PACE = Duration.ofSeconds(5);
-    // A proxy that starts shows a certificate of its own for a moment.
+    // A fault is confirmed after this time, since a proxy that is starting shows its default certificate for a moment.
     private static final Duration SECOND_LOOK = Duration.ofSeconds(2);
-    // A thousand new names are spread over a minute or so, and a silent proxy holds no turn up for long.
+    // A turn is short, so a thousand new names spread over about a minute and a silent proxy holds up no turn for long.
     private static final Duration LONGEST_TURN = Duration.ofMillis(100);
     private static final Duration TRUST_KEPT = Duration.ofMinutes(10);
 
@@ -38,10 +39,14 @@ final class DoorCertificates {
     /** A name at one proxy's address for HTTPS. */
     record Asked(String proxy, Endpoint door, String host) {}
 
-    /** A result counts once it was seen twice, or if nothing is wrong with it. */
+    /**
+     * The last certificate chain seen for a name. A fault in it is reported only once it is confirmed by a second look.
+     */
     private record Seen(Optional<ShownChain> shown, long at, boolean confirmed) {}
 
-    /** Makes the handshakes that are due, and returns the faults of all those names. Blocks for some seconds at most. */
+    /**
+     * Makes the handshakes that are due, and returns the faults of all those names. Blocks for some seconds at most.
+     */
     Map<Asked, DoorFault> look(Set<Asked> names, List<Path> authorityFiles) {
         long began = System.nanoTime();
         seen.keySet().retainAll(names);
@@ -58,7 +63,7 @@ final class DoorCertificates {
         return faults(authorityFiles);
     }
 
-    /** Whether no handshake is due, so that a look at the same names would find what the last one found. */
+    /** Returns true if no handshake is due, so that looking at the same names again would give the same result. */
     boolean rests() {
         return due.isEmpty() && allWell && System.nanoTime() - lastSample < PACE.toNanos();
     }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.overview.Cause;
 
 /**
- * Why visitors do not get a name at this node's edge. Names with equal faults make one cause.
+ * The reason why visitors cannot reach a host name at this node's edge. Names with equal faults make one cause.
  *
  * @param title what the names have, such as {@code no router in Traefik}
  * @param outage false where visitors may be served all the same, as behind a CDN that accepts any certificate
@@ -21,7 +21,7 @@ record DoorFault(String kind, String title, String why, String next, boolean out
         return hosts.size() == 1 ? hosts.getFirst() + " has " + title : hosts.size() + " names have " + title;
     }
 
-    /** One cause for each fault. */
+    /** Returns one cause for each distinct fault, covering all names that have it. */
     static List<Cause> causes(Map<ServedName, DoorFault> faults, Instant now) {
         Map<DoorFault, List<ServedName>> names = new LinkedHashMap<>();
         faults.forEach((name, fault) ->

@@ -15,15 +15,16 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows what this node's Traefik does with each name. It reads all routers when a name, Outrider's file or Traefik has changed, while a name has a fault, and
- * every five minutes. Not thread-safe.
+ * Knows what this node's Traefik does with each name. It reads all routers when a name, Outrider's file or Traefik has
+ * changed, while a name has a fault, and every five minutes. Not thread-safe.
  */
 final class DoorRouting {
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
-    // Thousands of routers cost Traefik some tenths of a second.
+    // The pause is ten times as long as the last reading, since thousands of routers cost Traefik tenths of a second.
     private static final int SHARE = 10;
-    // Traefik takes a changed file after up to 2 s (providersThrottleDuration).
+    // A fault counts only after this time, since Traefik loads a changed file after up to 2 s
+    // (providersThrottleDuration).
     private static final Duration LASTING = Duration.ofSeconds(3);
     private static final Duration BETWEEN_OLD_FAULTS = Duration.ofSeconds(3);
 
@@ -91,10 +92,11 @@ final class DoorRouting {
         });
         wrongSince = wrong;
         String text = wrong.isEmpty() ? "" : text(file);
-        RoutingFaults words =
+        RoutingFaults routingFaults =
                 new RoutingFaults(file, host -> text.contains("Host(`" + host + "`)"), now.unreadableFiles());
         Map<ServedName, DoorFault> lasting = new LinkedHashMap<>();
-        wrong.forEach((name, since) -> words.of(name, Objects.requireNonNull(fates.get(name)))
+        wrong.forEach((name, since) -> routingFaults
+                .of(name, Objects.requireNonNull(fates.get(name)))
                 .filter(_ -> read - since >= LASTING.toNanos())
                 .ifPresent(fault -> lasting.put(name, fault)));
         faults = lasting;
@@ -108,7 +110,7 @@ final class DoorRouting {
         }
     }
 
-    /** When the routers were read last, by the nano clock. */
+    /** Returns the {@link System#nanoTime()} at which the routers were last read. */
     long lastRead() {
         return read;
     }

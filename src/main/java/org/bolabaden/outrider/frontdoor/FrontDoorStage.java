@@ -31,7 +31,10 @@ import org.bolabaden.outrider.traefik.TraefikPoller;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the plan's names with this node's edge once a second, on a thread of its own. Most turns ask the proxies nothing. */
+/**
+ * Compares the plan's names with this node's edge once a second, on a thread of its own. Most turns ask the proxies
+ * nothing.
+ */
 public final class FrontDoorStage implements Stage, CauseSource {
     private static final Duration PACE = Duration.ofSeconds(1);
 
@@ -45,10 +48,10 @@ public final class FrontDoorStage implements Stage, CauseSource {
     private volatile Map<ServedName, DoorFault> faults = Map.of();
 
     /**
-     * What it reads.
+     * The sources that the front-door stage reads.
      *
      * @param haproxyAnswers false while there is no HAProxy to look at
-     * @param misrouted is told the hosts whose requests Traefik does not give to their routers
+     * @param misrouted receives the hosts whose requests Traefik does not give to their routers
      */
     public record Inputs(
             Supplier<Optional<PlanUpdate>> plan,
@@ -57,7 +60,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
             BooleanSupplier haproxyAnswers,
             Consumer<Set<String>> misrouted) {}
 
-    /** What follows from one plan. */
+    /** The host names and CA files derived from one plan, cached by the plan's number. */
     private record Named(long plan, List<ServedName> names, List<Path> authorities) {}
 
     public FrontDoorStage(Inputs inputs, EventSink events) {
@@ -118,7 +121,10 @@ public final class FrontDoorStage implements Stage, CauseSource {
         return found;
     }
 
-    /** A file that could not be written is a cause of its own, and explains the routers that are missing. */
+    /**
+     * Returns Traefik's file unless writing it failed. That failure is reported elsewhere, and explains missing
+     * routers.
+     */
     private Optional<Path> liveFile() {
         return inputs.outputs().get().stream()
                 .filter(output -> output.template().input().equals("builtin:traefik-http"))
@@ -168,10 +174,10 @@ public final class FrontDoorStage implements Stage, CauseSource {
     }
 
     private static Map<String, String> byService(Map<ServedName, DoorFault> faults) {
-        Map<String, String> told = new LinkedHashMap<>();
-        faults.forEach((name, fault) -> told.putIfAbsent(
+        Map<String, String> reasons = new LinkedHashMap<>();
+        faults.forEach((name, fault) -> reasons.putIfAbsent(
                 name.service(), fault.titleFor(List.of(name.host())) + ": " + fault.why() + ". " + fault.next()));
-        return told;
+        return reasons;
     }
 
     @Override

@@ -13,7 +13,9 @@ import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.Rule;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
-/** The routers that a running Traefik has, Outrider's own included, and which of them gets a visitor's request. Pure. */
+/**
+ * The routers that a running Traefik has, Outrider's own included, and which of them gets a visitor's request. Pure.
+ */
 final class RouterTable {
     private static final String NO_SERVICE = "noop@internal";
 
@@ -23,7 +25,7 @@ final class RouterTable {
 
     private record Entry(Router router, Rule rule) {}
 
-    /** Routers with and without TLS at one entry point do not compete. */
+    /** An entry point with or without TLS. Routers with TLS do not compete with those without. */
     record Entrance(String entryPoint, boolean tls) {
         private boolean has(Router router) {
             return router.entryPoints().contains(entryPoint)
@@ -33,20 +35,20 @@ final class RouterTable {
 
     /** What becomes of a visitor's request. */
     sealed interface Fate {
-        /** A router for its host gets it. */
+        /** A router for the request's host gets the request. */
         record Routed(Entrance entrance) implements Fate {}
 
-        /** A router that does not name its host comes first. */
+        /** A router that does not name the request's host takes the request first. */
         record Taken(Router by) implements Fate {}
 
-        /** Traefik found a mistake in the router for it. */
+        /** Traefik has disabled the host's router because of a mistake in it. */
         record Disabled(Router router) implements Fate {}
 
-        /** Traefik has no router for it. */
+        /** Traefik has no router for the host. */
         record Unknown() implements Fate {}
     }
 
-    /** The configuration tells the TCP routers. */
+    /** Indexes the HTTP routers by host. The TCP routers are taken from the configuration. */
     RouterTable(Collection<Router> routers, TraefikConfig traefik) {
         this.traefik = traefik;
         for (Router router : routers) {
@@ -90,7 +92,9 @@ final class RouterTable {
                 .orElseGet(() -> byPattern(name));
     }
 
-    /** Where visitors come for the name: at their own entry points if it is there, and by HTTPS if it has that. */
+    /**
+     * Returns the entrances at which visitors ask for the name, preferring the visitors' entry points, and then HTTPS.
+     */
     private static List<Entrance> entrances(List<Router> routers, ServedName name) {
         List<Entrance> all = routers.stream()
                 .flatMap(router -> router.entryPoints().stream()
@@ -128,7 +132,10 @@ final class RouterTable {
                 .findFirst();
     }
 
-    /** The user's router for a pattern may hand the name to Outrider's service, and Outrider then writes no router for it. */
+    /**
+     * The user's router for a pattern may hand the name to Outrider's service, and Outrider then writes no router for
+     * it.
+     */
     private Fate byPattern(ServedName name) {
         List<Router> routers = wideOnes(name)
                 .filter(router -> leadsTo(router, List.of(), name))

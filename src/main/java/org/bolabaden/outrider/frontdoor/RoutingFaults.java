@@ -28,7 +28,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
         };
     }
 
-    /** The rule is left out, since it may hold a key. */
+    /** Describes the fault of a catch-all router. Its rule is not quoted, since it may hold a secret key. */
     private static DoorFault taken(Router by) {
         String router = "the router " + PrintableText.line(by.shortName(), LONGEST_ERROR);
         if (by.protocol() == Protocol.TCP) {
@@ -52,12 +52,12 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
     private static DoorFault disabled(Router router) {
         String errors = String.join("; ", router.definition().at("error").texts());
         // An error about a rule quotes the rule, which may hold a key.
-        String told =
+        String message =
                 errors.contains(router.ruleText()) ? "its rule is wrong" : PrintableText.line(errors, LONGEST_ERROR);
         return new DoorFault(
                 "disabled",
                 "a router that Traefik has disabled",
-                "Traefik says: " + told,
+                "Traefik says: " + message,
                 "Add or correct what Traefik names. Its log and its dashboard show the router.",
                 true);
     }

@@ -16,12 +16,15 @@ import org.bolabaden.outrider.registry.Service;
 /**
  * A host name that the plan serves.
  *
- * @param path one that its service takes
- * @param written false if labels gave it, so that Traefik alone serves it
- * @param entryPoints those for visitors; none where they are not known
+ * @param path a path that its service accepts
+ * @param written false if the name comes from labels, so that only Traefik serves it
+ * @param entryPoints the entry points for visitors; empty if they are unknown
  */
 record ServedName(String service, String host, String path, boolean written, Set<String> entryPoints) {
-    /** All of the plan's. A pattern has no name that could be asked for, and a service without a serving backend is down anyway. */
+    /**
+     * Returns the plan's host names. Wildcards cannot be asked for, and a service without a serving backend is down
+     * anyway, so both are left out.
+     */
     static List<ServedName> of(Plan plan, NodeSettings.Traefik settings) {
         return plan.services().values().stream()
                 .filter(planned -> planned.service().section() == Section.HTTP)

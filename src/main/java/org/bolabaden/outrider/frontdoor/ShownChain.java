@@ -18,7 +18,8 @@ import javax.net.ssl.X509TrustManager;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * What a proxy showed in a TLS handshake for one name. No request follows the handshake, so no application and no access log sees it.
+ * What a proxy showed in a TLS handshake for one name. No request follows the handshake, so no application and no
+ * access log sees it.
  *
  * @param chain the server's certificate first; none if the proxy refused the name
  */
@@ -27,18 +28,18 @@ public record ShownChain(List<X509Certificate> chain) {
 
     /** Blocks for some seconds at most. Empty if the handshake ended for any other reason before a certificate came. */
     public static Optional<ShownChain> at(Endpoint door, String host) {
-        Witness witness = new Witness();
+        ChainRecorder recorder = new ChainRecorder();
         try (Socket plain = new Socket(java.net.Proxy.NO_PROXY)) {
             plain.connect(new InetSocketAddress(door.host(), door.port()), TIMEOUT_MILLIS);
             plain.setSoTimeout(TIMEOUT_MILLIS);
-            greet(plain, host, witness);
+            greet(plain, host, recorder);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException ended) {
             // A proxy that wants a client certificate has shown its own by now.
             if (String.valueOf(ended.getMessage()).contains("unrecognized_name")) {
                 return Optional.of(new ShownChain(List.of()));
             }
         }
-        return Optional.of(witness.seen).filter(seen -> !seen.isEmpty()).map(ShownChain::new);
+        return Optional.of(recorder.seen).filter(seen -> !seen.isEmpty()).map(ShownChain::new);
     }
 
     Optional<String> subject() {
@@ -47,13 +48,14 @@ public record ShownChain(List<X509Certificate> chain) {
                 .map(leaf -> leaf.getSubjectX500Principal().getName());
     }
 
-    /** The context is new each time, since a resumed session shows no certificate. */
-    private static void greet(Socket plain, String host, Witness witness) throws IOException, GeneralSecurityException {
+    /** Makes the TLS handshake. The context is new each time, since a resumed session shows no certificate. */
+    private static void greet(Socket plain, String host, ChainRecorder recorder)
+            throws IOException, GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(new KeyManager[0], new TrustManager[] {witness}, null);
+        context.init(new KeyManager[0], new TrustManager[] {recorder}, null);
         try (SSLSocket tls = (SSLSocket) context.getSocketFactory().createSocket(plain, host, plain.getPort(), true)) {
             SSLParameters parameters = tls.getSSLParameters();
-            // From bytes, as the other constructor refuses underscores.
+            // The name is passed as bytes, since the other constructor refuses underscores.
             parameters.setServerNames(List.of(new SNIHostName(host.getBytes(StandardCharsets.US_ASCII))));
             tls.setSSLParameters(parameters);
             tls.startHandshake();
@@ -61,7 +63,7 @@ public record ShownChain(List<X509Certificate> chain) {
     }
 
     /** Keeps the chain for a later judgement. Nothing is sent over the connection. */
-    private static final class Witness implements X509TrustManager {
+    private static final class ChainRecorder implements X509TrustManager {
         private List<X509Certificate> seen = List.of();
 
         @Override
