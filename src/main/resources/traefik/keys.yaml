@@ -6,8 +6,8 @@
 #   NAME:                whatever name the user gives
 #   [{…}]                a list of such mappings
 #
-# A newer Traefik may know keys that are not here: they are refused. Who needs them gives the template a validate command, which
-# then judges alone.
+# A newer Traefik may know keys that are not here: they are refused. A user who needs them gives the template a validate
+# command, which then replaces Outrider's check.
 http:
   routers:
     NAME:
@@ -47,7 +47,7 @@ http:
         responseForwarding: {flushInterval: duration}
         since 3.4: {strategy: text}
         since 3.6: {passiveHealthCheck: {failureWindow: duration, maxFailedAttempts: whole}}
-      # An empty healthCheck has a service hear of the health of those below it.
+      # An empty healthCheck makes a service follow the health of its child services.
       failover:
         service, fallback: text
         healthCheck?: {}

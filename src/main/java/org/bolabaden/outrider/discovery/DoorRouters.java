@@ -144,9 +144,8 @@ final class DoorRouters {
      */
     OfferedLeg leg(Router router, String host, Predicate<Router> offered) {
         List<Router> taking = mayTake(host).filter(this::has).toList();
-        // The first node may read a path otherwise than the owner does. Then the request falls to a lower router, down
-        // to one for all
-        // of the host.
+        // The first node may parse a path differently from the owner. The request then falls to a lower router, down to
+        // one for the whole host.
         int floor = taking.stream()
                 .filter(other -> other.priority() <= router.priority() && offered.test(other))
                 .filter(other -> other.rule()

@@ -32,7 +32,7 @@ final class MoveWatch {
         return moves;
     }
 
-    /** A renamed node is dead under both its names. */
+    /** Returns the dead and the renamed nodes. A renamed node that is dead counts as dead under both its names. */
     static NodeStates states(NodeMoves moves, Map<NodeName, Instant> dead) {
         Map<NodeName, Instant> all = new HashMap<>(dead);
         moves.renamed()

@@ -47,7 +47,7 @@ record NewPools(Map<String, Instant> told) {
                 .map(pool -> Event.info("route_pooled").service(pool.name()).reason(what(pool) + ". " + REMEDY));
     }
 
-    /** For a day, {@code status} names the new pools, the latest first. They are no fault. */
+    /** Returns the note with which {@code status} names new pools for a day, the latest first. They are no fault. */
     Optional<Cause> note(List<SharedRoute> routes, Instant now) {
         List<SharedRoute> pools = pools(routes)
                 .filter(pool ->

@@ -67,7 +67,7 @@ record NodeAddresses(Map<NodeName, List<InetAddress>> peers, List<InetAddress> o
                 .toList();
     }
 
-    /** Whether every other node is known to be in these ranges. */
+    /** Returns true if the addresses of all other nodes are known to be in these ranges. */
     boolean areAllIn(List<String> ranges) {
         return peers.values().stream()
                 .allMatch(node -> !node.isEmpty() && node.stream().allMatch(one -> AddressRange.areWith(one, ranges)));

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.traefik.model.Rule;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.traefik.model.TraefikService;
 
-/** Sorts the routers of one configuration into those that are offered and those that stay at home. Used once. */
+/** Sorts the routers of one configuration into those that are offered and those that are not shared. Used once. */
 final class OfferCollector {
     private final LocalOnlyRules local;
     private final EntryPoints names;

@@ -138,7 +138,10 @@ final class PassedNames {
                 .toList();
     }
 
-    /** Traefik splits a router into one for each entry point, and only those with TLS are passed through. */
+    /**
+     * Returns true for a router at the plain HTTP entry point. Traefik splits a router by entry point, and only the
+     * parts with TLS are passed through.
+     */
     private static boolean isPlain(AtHome router) {
         return router.atDoors().stream().anyMatch(part -> part.schemes().contains(EdgeScheme.HTTP));
     }

@@ -49,7 +49,7 @@ record PeerEdges(NodeSettings settings, Registry registry, Map<String, List<Inet
         return accepted;
     }
 
-    /** One line for each node whose edge is refused, this one included. */
+    /** Returns one message for each node whose edge is refused, including this node. */
     List<String> refusals(Map<NodeName, NodeOffers> offers) {
         return offers.entrySet().stream()
                 .flatMap(one -> foreign(one.getKey(), one.getValue()).map(url -> refusal(one.getKey(), url)).stream())

@@ -10,7 +10,10 @@ import org.bolabaden.outrider.registry.NodeName;
 
 /** Works out what this node must do about the claims that were refused their name. Pure. */
 record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusal> refused) {
-    /** The guarded paths of nodes that a host's {@code nodes} leave out. Their requests would fall to the owner's open router. */
+    /**
+     * Returns the guarded paths of nodes that a host's {@code nodes} leave out. They are refused, or their requests
+     * would fall to the owner's open router.
+     */
     Stream<Unserved> unserved() {
         return refused.stream()
                 .filter(refusal -> refusal.kind() == Refusal.Kind.NOT_LISTED && wouldBeOpened(refusal.claim()))

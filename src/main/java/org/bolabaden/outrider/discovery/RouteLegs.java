@@ -67,7 +67,10 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
                 priorities().below(shared));
     }
 
-    /** The other owners with that scheme, the oldest first, so that a new twin changes nothing for the first. */
+    /**
+     * Returns the route's other owners that serve this scheme, the oldest first, so that a new twin changes nothing for
+     * the first.
+     */
     private Stream<NodeName> others() {
         return shared.owners().entrySet().stream()
                 .sorted(Comparator.comparing(owner -> owner.getValue().since()))
@@ -125,8 +128,9 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
     }
 
     /**
-     * The TLS options that this node's routers have to name. Where two routers of a host differ, Traefik gives both its default. So they are
-     * those of this node's own label for the host, else the owner's if this node has options of that name.
+     * Returns the TLS options that this node's routers must name: those of its own label for the host, or else the
+     * owner's if this node has options of that name. If two routers of a host differ, Traefik gives both its default
+     * options.
      */
     private Optional<String> tlsOptions(OfferedLeg owner) {
         List<String> known =

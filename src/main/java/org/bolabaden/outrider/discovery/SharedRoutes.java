@@ -66,7 +66,7 @@ record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
         return copies;
     }
 
-    /** The older route gets the shorter name, so that a new one renames no service. */
+    /** Orders the routes by age. The older route gets the shorter name, so that a new route renames no service. */
     private static List<List<Claim>> oldestFirst(Ownership ownership) {
         return ownership.served().stream()
                 .sorted(Comparator.comparing(SharedRoutes::oldest, Claim.OLDEST_FIRST))
@@ -77,7 +77,7 @@ record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
         return twins.stream().min(Claim.OLDEST_FIRST).orElseThrow();
     }
 
-    /** The living claims under the twins' rule that lost to them. */
+    /** Returns the living claims that have the same rule as the twins and lost the name to them. */
     private static List<Claim> apart(List<Claim> twins, List<Refusal> refused) {
         return refused.stream()
                 .filter(refusal -> refusal.kind() != Refusal.Kind.REPLACED)

@@ -21,9 +21,9 @@ import org.bolabaden.outrider.traefik.model.FileAdapter;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * One Compose file, in YAML or JSON, and what of it only Compose can follow.
+ * One parsed Compose file, in YAML or JSON, with the parts that only Docker Compose can resolve.
  *
- * @param places of its services, as {@code compose.yaml:12}
+ * @param places the places of its services, such as {@code compose.yaml:12}
  * @param tags the places of tags such as {@code !reset}
  */
 record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<String> tags) {
@@ -42,12 +42,13 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
             use_api_socket user userns_mode uts volumes volumes_from working_dir""".split("\\s+"));
 
     /**
-     * Parses it.
+     * Parses a Compose file.
      *
      * @throws ConfigurationException if it is no Compose file
      */
     static ComposeFile read(SourceFile file) throws ConfigurationException {
-        // This reader tells mistakes with their place, and refuses values of several lines, which Compose takes.
+        // Outrider's own YAML reader reports mistakes with their place. It refuses multi-line values, which Compose
+        // accepts, so a second parser builds the tree.
         Problems problems = new Problems();
         Optional<Yaml> root = new YamlReader(problems, key -> true).read(file);
         JsonNode tree;
@@ -101,7 +102,9 @@ record ComposeFile(Path path, JsonNode tree, Map<String, String> places, List<St
                                         .allMatch(file -> file.asText().startsWith("/")));
     }
 
-    /** What may bring labels that Outrider does not see without Compose. */
+    /**
+     * Returns the tags, includes and other references that may add labels which Outrider cannot see without Compose.
+     */
     List<String> unfollowed() {
         List<String> found = new ArrayList<>();
         tags.forEach(place -> found.add("the tag at " + place + ", such as !reset or !override"));

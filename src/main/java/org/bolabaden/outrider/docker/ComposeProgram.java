@@ -21,7 +21,7 @@ import org.bolabaden.outrider.process.Commands;
  * @param commands the ways to start Compose, of which the first that works is used
  */
 public record ComposeProgram(List<List<String>> commands) {
-    /** Docker's plugin, or else the program by itself. */
+    /** The installed Compose: Docker's plugin, or else the standalone program. */
     public static final ComposeProgram INSTALLED =
             new ComposeProgram(List.of(List.of("docker", "compose"), List.of("docker-compose")));
 
@@ -66,7 +66,7 @@ public record ComposeProgram(List<List<String>> commands) {
         }
     }
 
-    /** Warnings come before the project. */
+    /** Parses the project from Compose's output, skipping the warnings that come before it. */
     private static Optional<JsonNode> json(String output) {
         try {
             int start = Math.max(0, ("\n" + output).indexOf("\n{"));
@@ -77,7 +77,10 @@ public record ComposeProgram(List<List<String>> commands) {
         }
     }
 
-    /** Compose puts nothing for a variable that is not set, which would turn {@code middlewares=${LOGIN}} into no login. */
+    /**
+     * Restores the keys that use an unset variable as they were written. Compose replaces such a variable by nothing,
+     * which would turn {@code middlewares=${LOGIN}} into no login.
+     */
     private static JsonNode restored(JsonNode project, JsonNode written, Set<String> unset) {
         Pattern used = Pattern.compile("(?<!\\$)\\$\\{?(" + String.join("|", unset) + ")\\b");
         project.path("services").forEachEntry((name, service) -> {

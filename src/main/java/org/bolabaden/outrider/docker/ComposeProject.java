@@ -16,19 +16,19 @@ import org.bolabaden.outrider.registry.yaml.Problems;
 import org.bolabaden.outrider.registry.yaml.SourceFile;
 
 /**
- * The containers of the Compose files that lie in one directory. Compose resolves the files where it is installed and takes them.
- * Otherwise they are merged here, and what only Compose can follow is named.
+ * The containers of the Compose files that lie in one directory. Compose resolves the files if it is installed and
+ * accepts them. Otherwise they are merged here, and the parts that only Compose can resolve are reported.
  *
- * @param unread what may have labels that are not among those of the containers, with the remedy
+ * @param unread the parts that may hold labels which the containers here lack, each with the remedy
  */
 public record ComposeProject(List<Container> containers, List<String> unread) {
     private static final String REMEDY =
             ", which only Docker Compose can follow: import what 'docker compose config --format json' prints";
 
     /**
-     * The projects of these files.
+     * Reads the files, and groups them into one project for each directory.
      *
-     * @param environment whose variables go before those of {@code .env}
+     * @param environment variables that win over those of {@code .env}
      * @throws ConfigurationException if one of the files is no Compose file
      */
     public static List<ComposeProject> read(
@@ -77,7 +77,7 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
             files.forEach(file -> unread.addAll(file.unknownKeys()));
         }
         Map<String, ComposeService> services = new LinkedHashMap<>();
-        // What Compose has printed earlier holds the services of the chosen profiles alone.
+        // A file that 'docker compose config' has printed holds only the services of the chosen profiles.
         boolean chosen = files.stream().allMatch(ComposeFile::isResolved) && !isPlainFile(files);
         for (JsonNode tree : resolved.map(List::of)
                 .orElseGet(() -> files.stream().map(ComposeFile::tree).toList())) {

@@ -11,9 +11,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.docker.Container.Port;
 
-/** What the files of a Compose project say of one service. A later file goes on with what an earlier one began. */
+/**
+ * Collects the keys of one service from the files of a Compose project. A later file adds to an earlier one, or
+ * overrides it.
+ */
 final class ComposeService {
-    /** Below this key a resolved service has those of its keys again that use a variable which is not set. */
+    /**
+     * The key under which a resolved service repeats, as they were written, those of its keys that use an unset
+     * variable.
+     */
     static final String AS_WRITTEN = "x-outrider-as-written";
 
     private final Variables variables;
@@ -39,7 +45,7 @@ final class ComposeService {
         network = keys.has("network_mode") ? text(keys.path("network_mode")) : network;
         command = keys.hasNonNull("command") ? words(keys.path("command")) : command;
         entrypoint = keys.hasNonNull("entrypoint") ? words(keys.path("entrypoint")) : entrypoint;
-        // Those of deploy are for Swarm, and some people write them there alone.
+        // The labels under deploy are meant for Swarm, but some users write their labels only there.
         labels(keys.path("deploy").path("labels"));
         labels(keys.path("labels"));
         pairs(keys.path("environment")).forEach((name, value) -> environment.put(name, flag(name, value)));
@@ -52,7 +58,7 @@ final class ComposeService {
         }
     }
 
-    /** Keeps it out of services.yaml. */
+    /** Keeps the service out of services.yaml, for that reason. */
     void leaveOut(String reason) {
         unclear = unclear.or(() -> Optional.of(reason));
     }
@@ -83,7 +89,7 @@ final class ComposeService {
         written.forEachEntry((name, value) -> pairs.put(name, value.asText("")));
         if (written.isArray()) {
             for (JsonNode item : written) {
-                // A variable may hold the name and the value.
+                // A list item is filled in before it is split, since one variable may hold both name and value.
                 String whole = item.asText("");
                 String[] pair = (variables.missing(whole).isEmpty()
                                 ? variables.fill(whole).replace("$", "$$")
@@ -103,7 +109,10 @@ final class ComposeService {
                 : TraefikLaunch.words(flag(written.asText(), written.asText()));
     }
 
-    /** A variable that is not set matters where it may hide the middlewares or options of an entry point. */
+    /**
+     * Fills in a flag's variables. An unset variable is noted if it may hide the middlewares or options of an entry
+     * point.
+     */
     private String flag(String name, String value) {
         if (name.matches("(?is)\\$.*|.*entrypoints[._].*(middlewares|options).*")) {
             unsetInFlags = unsetInFlags.or(() -> variables.missing(value));
@@ -140,9 +149,11 @@ final class ComposeService {
         return variables.fill(value.asText(""));
     }
 
-    /** The container, among the other services of its project. */
+    /**
+     * Builds the service's container. The project's other services are needed if it uses the network of one of them.
+     */
     Container container(String name, String place, Map<String, ComposeService> project) {
-        // Behind a VPN, the other container publishes the ports.
+        // If the service uses another container's network, as behind a VPN, that container publishes the ports.
         List<Port> published = network.startsWith("service:")
                 ? Optional.ofNullable(project.get(network.substring("service:".length())))
                         .map(other -> other.ports)

@@ -6,15 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A container as far as it concerns whoever wants to reach it.
+ * The facts about a container that are needed to reach it.
  *
- * @param name for people: of its service in Compose, else its own
+ * @param name its service's name in Compose, else its own name
  * @param place where it was found
- * @param image that it is made of
  * @param labels by name
- * @param ports that it publishes, or says that it listens at
- * @param onHost whether it has the host's own network
- * @param unclear what of it could not be understood, with the remedy
+ * @param ports the ports that it publishes or exposes
+ * @param onHost whether it uses the host's network
+ * @param unclear the part of its definition that could not be understood, with the remedy
  * @param traefik how it is started, if it is a Traefik
  */
 public record Container(
@@ -31,7 +30,7 @@ public record Container(
         ports = List.copyOf(ports);
     }
 
-    /** A container that is no Traefik. */
+    /** Creates a container that is no Traefik. */
     public Container(
             String name,
             String place,
@@ -44,11 +43,11 @@ public record Container(
     }
 
     /**
-     * A port.
+     * A port of a container.
      *
-     * @param inside of the container
-     * @param published of the host; 0: at none
-     * @param address of the host; empty: all
+     * @param inside the port inside the container
+     * @param published the port on the host; 0 if it is not published
+     * @param address the host's address at which it is published; empty for all
      */
     public record Port(int inside, int published, String address, boolean udp) {
         public boolean isForThisHostAlone() {
@@ -56,7 +55,7 @@ public record Container(
         }
     }
 
-    /** A label whatever the case of its name, as Traefik reads them. */
+    /** Returns a label's value, ignoring the case of its name as Traefik does. */
     public Optional<String> label(String name) {
         return labels.entrySet().stream()
                 .filter(label -> label.getKey().equalsIgnoreCase(name))

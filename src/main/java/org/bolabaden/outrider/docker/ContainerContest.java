@@ -24,9 +24,9 @@ import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * Decides which pool of containers gets a name and a port that several want. What services.yaml has keeps both, and so does the older
- * pool: a new container takes nothing from one that serves. A younger pool gets a longer name, but there is no other port for it.
- * {@link NameOwners} decides who gets a host name. Pure.
+ * Decides which pool of containers gets a name and a port that several want. A service of services.yaml keeps its name
+ * and port, and so does the older pool: a new container takes nothing from one that serves. A younger pool gets a
+ * longer name, but there is no other port for it. {@link NameOwners} decides who gets a host name. Pure.
  */
 final class ContainerContest {
     private final Registry registry;
@@ -51,7 +51,7 @@ final class ContainerContest {
         contest.lost.addAll(owned.contested());
         contest.refused.addAll(owned.refused());
         List<ContainerPool> pools = ContainerPool.of(owned.offers());
-        // Host names first: they cannot be made longer.
+        // Pools with host names are entered first, because a host name cannot be made longer to avoid a conflict.
         pools.stream()
                 .flatMap(pool -> pool.inItsPlace(pools, traefik.nodes()).stream())
                 .distinct()
@@ -74,7 +74,7 @@ final class ContainerContest {
         return served;
     }
 
-    /** The containers that do not, and why. */
+    /** Returns the containers that become no service, with the reasons. */
     List<NotReached> refused() {
         return List.copyOf(refused);
     }

@@ -16,17 +16,21 @@ import org.bolabaden.outrider.registry.NodeName;
 /**
  * The containers of all nodes that are one service: they have one name, one Compose project and one port. Pure.
  *
- * @param members those that run; while none does, those that are gone
+ * @param members the containers that run; while none does, those that are gone
  * @param since when the first of them was seen
  */
 record ContainerPool(List<Member> members, Instant since) {
     /** A container, and its node. */
     record Member(NodeName node, PublishedService offer) {}
 
-    /** All pools, the oldest first. Every node that has heard the same finds the same order. */
+    /**
+     * Groups the nodes' containers into pools, the oldest first. All nodes that have the same offers find the same
+     * order.
+     */
     static List<ContainerPool> of(Map<NodeName, List<PublishedService>> offers) {
         Map<String, List<List<Member>>> byName = new TreeMap<>();
-        // One that names no project joins one that does, and not the other way round: it would join two projects.
+        // Containers that name a project come first. One without a project may join their pool, but a pool that began
+        // with it could join two projects.
         new TreeMap<>(offers)
                 .entrySet().stream()
                         .flatMap(node -> node.getValue().stream().map(offer -> new Member(node.getKey(), offer)))
@@ -71,12 +75,15 @@ record ContainerPool(List<Member> members, Instant since) {
                         .orElseThrow());
     }
 
-    /** What all of them offer. */
+    /** Returns the service that all containers of the pool offer. */
     PublishedService offer() {
         return members.getFirst().offer();
     }
 
-    /** This pool, unless it is replaced. A successor at the same port takes its place in the order; one at another port has its own. */
+    /**
+     * Returns the pool that stands at this pool's place in the order: itself, or its successor at the same port. A
+     * successor at another port has its own place.
+     */
     Optional<ContainerPool> inItsPlace(List<ContainerPool> pools, NodeStates nodes) {
         List<ContainerPool> successors = ended(nodes).isEmpty()
                 ? List.of()
@@ -102,7 +109,7 @@ record ContainerPool(List<Member> members, Instant since) {
                 .isPresent();
     }
 
-    /** When the last of them went, or its node died; empty: one runs on a living node. */
+    /** Returns when the pool's last container went, or its node died; empty while one runs on a living node. */
     private Optional<Instant> ended(NodeStates nodes) {
         List<Instant> ends = members.stream()
                 .flatMap(member ->
@@ -115,7 +122,7 @@ record ContainerPool(List<Member> members, Instant since) {
         return ends.stream().max(Instant::compareTo).filter(last -> ends.size() == members.size());
     }
 
-    /** For people: {@code db of the project shop on node1, node2}. */
+    /** Describes the pool for the user: {@code db of the project shop on node1, node2}. */
     String description() {
         return offer().name()
                 + offer().project()

@@ -27,14 +27,14 @@ import org.bolabaden.outrider.registry.Weight;
  * Adds a service for each pool of containers that {@link ContainerContest} gives a name. Pure.
  *
  * @param self this node, as the registry calls it
- * @param ports that are free on this node; at another one HAProxy does not listen
+ * @param ports the ports that are free on this node; HAProxy listens at no other
  */
 record ContainerServices(Registry registry, NodeName self, Set<Integer> ports) {
-    /** The registry with them; as it is where there are none. */
-    Registry with(Map<NodeName, List<PublishedService>> words, HeardClaims traefik) {
+    /** Returns the registry with the containers' services added; unchanged if there are none. */
+    Registry with(Map<NodeName, List<PublishedService>> offers, HeardClaims traefik) {
         Map<ServiceName, Service> all = new LinkedHashMap<>(registry.services());
         StringBuilder mark = new StringBuilder();
-        ContainerContest.of(registry, words, traefik).served().forEach((name, pool) -> {
+        ContainerContest.of(registry, offers, traefik).served().forEach((name, pool) -> {
             Service service = service(name, pool);
             all.put(name, service);
             mark.append(name).append(service.port()).append(service.backends()).append(service.ownBinds());

@@ -38,7 +38,7 @@ public final class ContainerStage implements Stage, CauseSource {
     private final Supplier<Configuration> files;
     private final Path stateDirectory;
     private final InstantSource clock;
-    private final StateFile kept;
+    private final StateFile stateFile;
     private final DockerStage docker;
     private final Worker worker;
     private final EventSink events;
@@ -47,39 +47,40 @@ public final class ContainerStage implements Stage, CauseSource {
     private volatile Runnable changed = () -> {};
     private volatile Supplier<HeardClaims> claims = () -> HeardClaims.NONE;
     private volatile HostContests contests = HostContests.of(List.of());
-    private volatile Words words;
+    private volatile Snapshot snapshot;
     private volatile Merged merged;
     private boolean working;
 
     /**
-     * What containers say.
+     * The services that the nodes' containers publish, and the hosts that this node's labels withhold.
      *
-     * @param withheld hosts and routers that are this node's own
+     * @param withheld the hosts and routers that this node does not share
      * @param nodes the entries of services.yaml by which the nodes are named here
      */
-    private record Words(KnownContainers known, List<String> withheld, Map<NodeName, Node> nodes) {
+    private record Snapshot(KnownContainers known, List<String> withheld, Map<NodeName, Node> nodes) {
         Map<NodeName, List<PublishedService>> services(Registry now) {
             return RenamedNodes.carry(known.services(), nodes, now.nodes());
         }
     }
 
-    private record Merged(Configuration files, Words words, HeardClaims traefik, Configuration running) {
-        boolean isOf(Configuration otherFiles, Words otherWords, HeardClaims otherClaims) {
-            return words.equals(otherWords) && files.equals(otherFiles) && traefik.equals(otherClaims);
+    private record Merged(Configuration files, Snapshot snapshot, HeardClaims traefik, Configuration running) {
+        boolean isOf(Configuration otherFiles, Snapshot otherSnapshot, HeardClaims otherClaims) {
+            return snapshot.equals(otherSnapshot) && files.equals(otherFiles) && traefik.equals(otherClaims);
         }
     }
 
     /**
-     * Knows what an earlier process knew, and asks nobody yet.
+     * Starts with the containers that an earlier process knew, and does not ask Docker yet.
      *
-     * @param files what the user's files say, now
+     * @param files supplies the present configuration of the user's files
      */
     public ContainerStage(Supplier<Configuration> files, Path stateDirectory, EventSink events, InstantSource clock) {
         this.files = files;
         this.stateDirectory = stateDirectory;
         this.clock = clock;
         this.events = events;
-        this.kept = new StateFile(events, "after a restart, services of containers of other nodes would not be known");
+        this.stateFile =
+                new StateFile(events, "after a restart, services of containers of other nodes would not be known");
         this.worker = new Worker(
                 "containers",
                 LONGEST_TURN,
@@ -89,8 +90,8 @@ public final class ContainerStage implements Stage, CauseSource {
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
         this.docker = new DockerStage(this::heard, this::knownHere, events, clock);
         Configuration now = files.get();
-        this.words = new Words(read(events), List.of(), now.registry().nodes());
-        this.merged = new Merged(now, words, HeardClaims.NONE, merge(now, words, HeardClaims.NONE, now.at()));
+        this.snapshot = new Snapshot(read(events), List.of(), now.registry().nodes());
+        this.merged = new Merged(now, snapshot, HeardClaims.NONE, merge(now, snapshot, HeardClaims.NONE, now.at()));
     }
 
     private KnownContainers read(EventSink events) {
@@ -104,30 +105,33 @@ public final class ContainerStage implements Stage, CauseSource {
     }
 
     /**
-     * To be called before the start.
+     * Connects the stage; call this before the start.
      *
-     * @param peers what the other nodes that were heard say of their containers
-     * @param follower is run after services came or went, and may take its time
+     * @param peers supplies the containers of the peers that were heard
+     * @param follower is run after services came or went, and may be slow
      */
     public void connect(Supplier<Map<NodeName, List<PublishedService>>> peers, Runnable follower) {
         heard = peers;
         changed = follower;
     }
 
-    /** To be called before the start: tells what the nodes claim by Traefik's labels. */
+    /** Sets the supplier of the claims that the nodes make by Traefik's labels. Call this before the start. */
     public void competeWith(Supplier<HeardClaims> traefik) {
         claims = traefik;
     }
 
-    /** The user's files with those services. Blocks for a moment after either changed. */
+    /**
+     * Returns the user's configuration with the containers' services added. Blocks for a moment after either has
+     * changed.
+     */
     public Configuration running() {
         Configuration now = files.get();
         Merged last = merged;
-        return last.isOf(now, words, claims.get()) ? last.running() : follow(now);
+        return last.isOf(now, snapshot, claims.get()) ? last.running() : follow(now);
     }
 
     private synchronized Configuration follow(Configuration now) {
-        Words latest = words;
+        Snapshot latest = snapshot;
         HeardClaims traefik = claims.get();
         Merged last = merged;
         if (!last.isOf(now, latest, traefik)) {
@@ -139,7 +143,7 @@ public final class ContainerStage implements Stage, CauseSource {
         return merged.running();
     }
 
-    private static Configuration merge(Configuration now, Words latest, HeardClaims traefik, Instant at) {
+    private static Configuration merge(Configuration now, Snapshot latest, HeardClaims traefik, Instant at) {
         if (now.settings().discovery().isEmpty()) {
             return now;
         }
@@ -158,12 +162,12 @@ public final class ContainerStage implements Stage, CauseSource {
         return contests.causes(now);
     }
 
-    /** Something was heard, from a peer or of a container. Never blocks; any thread. */
+    /** Wakes the stage because a peer or a container has changed. Thread-safe, and never blocks. */
     public void heard() {
         worker.wake();
     }
 
-    /** What this node tells the others. */
+    /** Returns this node's published containers, for its report to the peers. */
     public List<PublishedService> own() {
         Configuration now = files.get();
         if (now.settings().discovery().flatMap(DiscoverySettings::docker).isEmpty()) {
@@ -174,14 +178,14 @@ public final class ContainerStage implements Stage, CauseSource {
 
     private List<PublishedService> knownHere() {
         Configuration now = files.get();
-        return words.known()
+        return snapshot.known()
                 .services()
                 .getOrDefault(now.registry().nameOf(now.settings().node()), List.of());
     }
 
-    /** Labels that lead nowhere on this node. */
+    /** Returns the labels of Outrider's own that give no working service on this node, with the reasons. */
     public List<NotReached> notReached() {
-        KnownContainers known = words.known();
+        KnownContainers known = snapshot.known();
         return Stream.of(
                         docker.seen().stream().flatMap(seen -> seen.home().stream()),
                         new HeardContainers(heard.get()).refused().stream(),
@@ -202,18 +206,18 @@ public final class ContainerStage implements Stage, CauseSource {
 
     private Duration turn() {
         Configuration now = files.get();
-        Map<NodeName, List<PublishedService>> all = words.services(now.registry());
+        Map<NodeName, List<PublishedService>> all = snapshot.services(now.registry());
         all.putAll(new HeardContainers(heard.get()).understood());
         all.keySet().retainAll(PeerList.of(now.settings(), now.registry()).keySet());
         all.put(now.registry().nameOf(now.settings().node()), own());
         all.values().removeIf(List::isEmpty);
-        Words latest = new Words(
+        Snapshot latest = new Snapshot(
                 new KnownContainers(all, ports(all)),
                 withheld.with(docker.seen().map(NodeContainers::withheld).orElse(Set.of()), clock.instant()),
                 now.registry().nodes());
-        if (!latest.equals(words) || kept.isBehind()) {
-            words = latest;
-            kept.write(() -> latest.known().write(stateDirectory));
+        if (!latest.equals(snapshot) || stateFile.isBehind()) {
+            snapshot = latest;
+            stateFile.write(() -> latest.known().write(stateDirectory));
             changed.run();
         }
         HostContests next = HostContests.of(
@@ -223,9 +227,12 @@ public final class ContainerStage implements Stage, CauseSource {
         return PACE;
     }
 
-    /** Those that HAProxy may have: each was free when it was first wanted. One that is taken would keep all its file from it. */
+    /**
+     * Returns the ports that HAProxy may bind: those that were free when they were first wanted. One port that is taken
+     * would keep HAProxy from loading its whole file.
+     */
     private Set<Integer> ports(Map<NodeName, List<PublishedService>> services) {
-        Set<Integer> before = words.known().ports();
+        Set<Integer> before = snapshot.known().ports();
         Set<Integer> wanted = new HashSet<>();
         services.values().forEach(list -> list.forEach(service -> wanted.add(service.port())));
         wanted.remove(0);
@@ -246,7 +253,7 @@ public final class ContainerStage implements Stage, CauseSource {
         }
     }
 
-    /** Once it is told what runs. */
+    /** Does nothing: the worker starts in {@link #configure}, once discovery is on. */
     @Override
     public void start() {}
 

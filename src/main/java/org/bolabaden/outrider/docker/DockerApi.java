@@ -19,14 +19,14 @@ import org.bolabaden.outrider.http.UnixConnection;
 import org.bolabaden.outrider.observe.PrintableText;
 
 /**
- * Asks Docker over its socket, in the version that it offers itself: what runs, and what happens. Nothing that it is asked changes
- * anything, or shows a container's environment.
+ * Asks Docker for its running containers and its events, over its socket and in the API version that Docker offers. No
+ * request changes anything, or shows a container's environment.
  */
 public record DockerApi(Path socket) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final Duration WHOLE = Duration.ofSeconds(10);
-    // Some 10,000 containers.
+    // The largest answer has room for some 10,000 containers.
     private static final int MOST = 32 << 20;
     private static final int LONGEST_EVENT = 1 << 20;
     private static final int PIECE = 16_384;
@@ -34,18 +34,18 @@ public record DockerApi(Path socket) {
     private static final int LONGEST_FAULT = 300;
     private static final String WANTED = "{\"type\":[\"container\"],\"event\":[\"start\",\"kill\",\"die\",\"rename\"]}";
 
-    /** What is done in between. */
+    /** An action that runs once the event stream is subscribed. */
     interface Step {
         void run() throws IOException;
     }
 
-    /** Is told of an event. */
+    /** Receives Docker's events. */
     interface Listener {
         void heard(JsonNode event) throws IOException;
     }
 
     /**
-     * What runs, by name.
+     * Returns the running containers, sorted by name.
      *
      * @throws IOException when Docker does not answer, or not as Docker does; the message says what to do
      */
@@ -86,7 +86,10 @@ public record DockerApi(Path socket) {
         }
     }
 
-    /** What its API is called in paths: a daemon refuses versions that it does not know, newer ones and old ones. */
+    /**
+     * Returns the prefix of the API's paths for Docker's own version. A daemon refuses versions that it does not know,
+     * both newer and old ones.
+     */
     String version() throws IOException {
         try (HttpExchange answer = ask("/_ping", TIMEOUT_MILLIS)) {
             return answer.header("Api-Version")
@@ -97,10 +100,10 @@ public record DockerApi(Path socket) {
     }
 
     /**
-     * Passes on what happens to containers, until Docker ends the connection or is silent for that time.
+     * Passes Docker's container events to the listener, until Docker ends the connection or is silent for that time.
      *
-     * @param subscribed is run once nothing is missed any more
-     * @throws IOException when it does not answer, or ends
+     * @param subscribed is run once the subscription stands, so that no later event is missed
+     * @throws IOException when Docker does not answer, or the connection breaks
      */
     void follow(String version, Duration silence, Step subscribed, Listener event) throws IOException {
         String path = version + "/events?filters=" + URLEncoder.encode(WANTED, StandardCharsets.UTF_8);

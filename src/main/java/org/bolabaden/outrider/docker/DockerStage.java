@@ -23,19 +23,21 @@ import org.bolabaden.outrider.registry.DiscoverySettings;
 import org.bolabaden.outrider.registry.Stage;
 
 /**
- * Follows what Docker runs on this node, on a thread of its own: it subscribes to events first and lists then, so that nothing is
- * missed between the two. While Docker does not answer, what it said last counts.
+ * Follows the containers that Docker runs on this node, on a thread of its own. It subscribes to events first and lists
+ * the containers then, so that nothing is missed in between. While Docker does not answer, its last list counts.
  */
 public final class DockerStage implements Stage {
-    /** Docker says nothing while nothing happens, be it that it hangs: then it is asked anew. */
+    /**
+     * After this time without an event Docker is asked anew, because an idle Docker and a hung one are equally silent.
+     */
     private static final Duration SILENCE = Duration.ofSeconds(30);
 
     private static final Duration AFTER_FAULT = Duration.ofSeconds(1);
     private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
-    private static final int TOLD_AT = 3;
-    /** A container that was told to end has that time, and counts as gone; one that goes on is back then. */
+    private static final int REPORTED_AT = 3;
+    /** A container that got a signal to stop counts as gone for this time. If it still runs then, it counts again. */
     private static final Duration LEAVING = Duration.ofSeconds(60);
-    /** SIGINT, SIGQUIT, SIGKILL and SIGTERM; others have a program read its files again. */
+    /** The signals that stop a container. Other signals usually make a program reread its files. */
     private static final Set<String> ENDING = Set.of("2", "3", "9", "15", "SIGINT", "SIGQUIT", "SIGKILL", "SIGTERM");
 
     private final Runnable changed;
@@ -46,17 +48,17 @@ public final class DockerStage implements Stage {
     private volatile Optional<Path> socket = Optional.empty();
     private volatile Optional<NodeContainers> seen = Optional.empty();
     private boolean working;
-    // Of the thread that follows.
+    // The fields below are used only by the worker's thread.
     private final Map<String, Instant> leaving = new HashMap<>();
     private List<Container> running = List.of();
     private Instant listedAt = Instant.EPOCH;
     private int failures;
 
     /**
-     * Asks nobody yet.
+     * Creates the stage, which does not ask Docker yet.
      *
-     * @param changed is run when something starts, ends, or is about to end
-     * @param earlier what this node offered before this process began
+     * @param changed is run when a container starts, ends, or is about to end
+     * @param earlier supplies the services that this node offered before this process began
      */
     public DockerStage(
             Runnable changed, Supplier<List<PublishedService>> earlier, EventSink events, InstantSource clock) {
@@ -73,7 +75,9 @@ public final class DockerStage implements Stage {
                 bug -> events.emit(Event.error("discovery_fault").reason(bug.toString())));
     }
 
-    /** What its containers' labels say; empty: Docker was not asked, or never answered. */
+    /**
+     * Returns the services that this node's container labels publish; empty if Docker was not asked or never answered.
+     */
     public Optional<NodeContainers> seen() {
         return seen;
     }
@@ -100,11 +104,12 @@ public final class DockerStage implements Stage {
             api.follow(version, SILENCE, () -> list(api, version), event -> heard(event, api, version));
             return AFTER_FAULT;
         } catch (IOException gone) {
-            // One that hangs does not answer the next question either, which tells it from one where nothing happens.
+            // A silent event stream is no fault yet. A hung Docker will not answer the next request either, while an
+            // idle one will.
             if (gone instanceof SocketTimeoutException && failures == 0 && !listedAt.isBefore(begun)) {
                 return Duration.ZERO;
             }
-            if (++failures == TOLD_AT) {
+            if (++failures == REPORTED_AT) {
                 events.emit(Event.warn("docker_failed")
                         .reason(gone.getMessage()
                                 + "; what it ran last counts; expected discovery.docker to be its socket"));
@@ -117,7 +122,7 @@ public final class DockerStage implements Stage {
         Instant now = clock.instant();
         running = api.containers(version);
         listedAt = now;
-        if (failures >= TOLD_AT) {
+        if (failures >= REPORTED_AT) {
             events.emit(Event.info("docker_recovered").reason(api.socket() + " answers"));
         }
         failures = 0;
@@ -137,7 +142,8 @@ public final class DockerStage implements Stage {
             return;
         }
         leaving.remove(container);
-        // Forty containers that start at once are listed a few times, not forty.
+        // An event from before the last listing needs no new one, so forty containers that start at once are listed
+        // only a few times.
         if (time(event).isAfter(listedAt)) {
             list(api, version);
         }

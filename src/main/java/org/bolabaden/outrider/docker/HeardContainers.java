@@ -6,7 +6,10 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.docker.NodeContainers.NotReached;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** What the other nodes say of their containers, parted into what this release understands and what it does not. Pure. */
+/**
+ * The containers that the other nodes report, divided into those that this release understands and those that it does
+ * not. Pure.
+ */
 record HeardContainers(Map<NodeName, List<PublishedService>> said) {
     Map<NodeName, List<PublishedService>> understood() {
         Map<NodeName, List<PublishedService>> understood = new TreeMap<>(said);

@@ -23,14 +23,14 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 
 /**
- * What each node said last of its containers, and what this one made of it, on the disk: {@code containers.json} in the state
- * directory. So a restart takes no port from its clients.
+ * The content of {@code containers.json} in the state directory: each node's last published containers, and the ports
+ * that this node gave them. With it a restart takes no port from its clients.
  *
- * @param services of each node
- * @param ports that HAProxy has here for them
+ * @param services the published services of each node
+ * @param ports the ports that HAProxy binds for them on this node
  */
 public record KnownContainers(Map<NodeName, List<PublishedService>> services, Set<Integer> ports) {
-    /** Nothing yet. */
+    /** The state in which no container is known. */
     static final KnownContainers NONE = new KnownContainers(Map.of(), Set.of());
 
     private static final String NAME = "containers.json";
@@ -38,14 +38,17 @@ public record KnownContainers(Map<NodeName, List<PublishedService>> services, Se
     private static final String SERVICES = "services";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The registry with their services, as the sidecar knew them last: for commands that make files by themselves. */
+    /**
+     * Returns the registry with the containers' services as the sidecar last saved them, for commands that render files
+     * without it.
+     */
     public static Registry added(NodeSettings settings, Registry files, HeardClaims traefik) {
         try {
             KnownContainers known = settings.discovery().isEmpty() ? NONE : read(settings.stateDir());
             return new ContainerServices(files, files.nameOf(settings.node()), known.ports())
                     .with(known.services(), traefik);
         } catch (IOException unreadable) {
-            // The sidecar says so; here nothing is known of them.
+            // The sidecar reports an unreadable file. A command goes on without the containers' services.
             return files;
         }
     }
@@ -68,7 +71,7 @@ public record KnownContainers(Map<NodeName, List<PublishedService>> services, Se
         return new KnownContainers(services, ports);
     }
 
-    /** Writes it, whole and on the disk when it returns. */
+    /** Writes the file atomically. It is on the disk when this method returns. */
     void write(Path stateDirectory) throws IOException {
         ObjectNode root = JSON.createObjectNode();
         ArrayNode nodes = root.putArray("nodes");

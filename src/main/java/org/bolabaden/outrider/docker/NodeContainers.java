@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What this node's containers say by labels of Outrider's own.
+ * The services that this node's containers publish by Outrider's own labels.
  *
- * @param offers what the other nodes reach at published ports
- * @param home what they could not, and why
- * @param withheld host names, and routers with their provider, that are this node's own
+ * @param offers the containers that the other nodes reach at published ports
+ * @param home the containers that they cannot reach, with the reasons
+ * @param withheld the host names, and routers with their provider, that this node does not share
  */
 public record NodeContainers(List<PublishedService> offers, List<NotReached> home, Set<String> withheld) {
-    /** For how long a service that nobody has is known. */
+    /** How long a service is remembered after its last container has gone. */
     private static final Duration KEPT = Duration.ofMinutes(10);
 
-    /** A container with a label that leads nowhere, and why. */
+    /** A container whose label gives no working service, and the reason. */
     public record NotReached(String container, String label, String reason) {}
 
     public NodeContainers {
@@ -27,8 +27,8 @@ public record NodeContainers(List<PublishedService> offers, List<NotReached> hom
     }
 
     /**
-     * The same, with what ran before and went less than ten minutes ago: its clients are refused, and not forgotten. A service that was
-     * there before keeps its age.
+     * Returns these containers plus those that went less than ten minutes ago, whose services stay known and refuse
+     * their clients. A service that was there before keeps its age.
      */
     public NodeContainers after(List<PublishedService> before, Instant now) {
         List<PublishedService> all = new ArrayList<>();

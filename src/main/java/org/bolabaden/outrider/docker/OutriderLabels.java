@@ -17,10 +17,11 @@ import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
- * Reads the labels of Outrider's own. One that is wrong concerns its container alone. Pure.
+ * Reads Outrider's own container labels. A wrong label affects only its container. Pure.
  *
  * <ul>
- *   <li>{@code outrider.tcp=6379}: clients reach its port 6379 at that port of every node; {@code 16379:6379} at another one
+ *   <li>{@code outrider.tcp=6379}: clients reach its port 6379 at that port of every node; {@code 16379:6379} at
+ *       another one
  *   <li>{@code outrider.http=shop.example.org}, or with its port behind a colon
  *   <li>{@code outrider.enable=false}: no other node serves anything of it
  * </ul>
@@ -61,7 +62,7 @@ final class OutriderLabels {
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
-        // Without its value, which may be a password.
+        // The label is reported without its value, which may be a password.
         unknown.forEach(label -> home.add(new NodeContainers.NotReached(
                 container.name(),
                 label,
@@ -103,7 +104,7 @@ final class OutriderLabels {
         for (String one : value.split(",", -1)) {
             Matcher ports = PORTS.matcher(one.strip());
             if (!ports.matches()) {
-                stays(
+                refuse(
                         container,
                         TCP,
                         value,
@@ -114,9 +115,9 @@ final class OutriderLabels {
             int clients = ports.group(1) == null ? inside : Integer.parseInt(ports.group(1));
             Optional<Port> published = published(container, inside);
             if (published.isEmpty()) {
-                stays(container, TCP, value, unpublished(inside));
+                refuse(container, TCP, value, unpublished(inside));
             } else if (published.get().published() == clients) {
-                stays(
+                refuse(
                         container,
                         TCP,
                         value,
@@ -144,7 +145,7 @@ final class OutriderLabels {
     private void http(Container container, String value) {
         Matcher host = HOST.matcher(value.strip());
         if (!host.matches() || !PublishedService.isHost(host.group(1))) {
-            stays(container, HTTP, value, "expected a host name such as shop.example.org, or shop.example.org:3000");
+            refuse(container, HTTP, value, "expected a host name such as shop.example.org, or shop.example.org:3000");
             return;
         }
         Optional<Integer> inside = Optional.ofNullable(host.group(2))
@@ -155,7 +156,7 @@ final class OutriderLabels {
                         .min(Integer::compareTo));
         Optional<Port> published = inside.flatMap(port -> published(container, port));
         if (published.isEmpty()) {
-            stays(container, HTTP, value, unpublished(inside.orElse(0)));
+            refuse(container, HTTP, value, unpublished(inside.orElse(0)));
             return;
         }
         offer(
@@ -170,12 +171,12 @@ final class OutriderLabels {
                         Optional.empty()));
     }
 
-    /** A name or a port that no registry may have concerns its container alone. */
+    /** Offers the service, unless a registry would refuse its name or port. That fault affects only this container. */
     private void offer(Container container, String label, String value, PublishedService service) {
         if (PublishedService.canBe(service)) {
             offers.add(service);
         } else {
-            stays(
+            refuse(
                     container,
                     label,
                     value,
@@ -198,7 +199,7 @@ final class OutriderLabels {
                 + " is published where other nodes reach it; expected one at the node's private address";
     }
 
-    private void stays(Container container, String label, String value, String reason) {
+    private void refuse(Container container, String label, String value, String reason) {
         home.add(new NodeContainers.NotReached(container.name(), label + "=" + value, reason));
     }
 }

@@ -18,18 +18,20 @@ final class PodmanList {
     private PodmanList() {}
 
     /**
-     * Changes the list, and returns it.
+     * Adds the network mode to the containers of the list in place, and returns the list.
      *
-     * @param namespaces Podman's own list; asked for only if a container has neither a network nor a published port
+     * @param namespaces supplies Podman's own list; it is asked only if a container has neither a network nor a
+     *     published port
      */
     static JsonNode completed(JsonNode list, Supplier<JsonNode> namespaces) {
-        Set<String> besideUs =
-                list.valueStream().anyMatch(PodmanList::isUntold) ? inOwnNamespace(namespaces.get()) : Set.of();
+        Set<String> inHostNetwork = list.valueStream().anyMatch(PodmanList::hasUnknownNetwork)
+                ? inOwnNamespace(namespaces.get())
+                : Set.of();
         for (JsonNode one : list) {
             if (one instanceof ObjectNode container
                     && !one.hasNonNull("HostConfig")
                     && (networks(one).has("host")
-                            || besideUs.contains(one.path("Id").asText()))) {
+                            || inHostNetwork.contains(one.path("Id").asText()))) {
                 container.putObject("HostConfig").put("NetworkMode", "host");
             }
         }
@@ -40,7 +42,7 @@ final class PodmanList {
         return container.path("NetworkSettings").path("Networks");
     }
 
-    private static boolean isUntold(JsonNode container) {
+    private static boolean hasUnknownNetwork(JsonNode container) {
         return networks(container).isEmpty()
                 && container
                         .path("Ports")

@@ -20,8 +20,8 @@ import org.bolabaden.outrider.registry.Section;
 /**
  * The containers with {@code outrider.http}, as {@link NameOwners} judges them beside Traefik's labels. Pure.
  *
- * @param offers what the nodes offer, without the containers that do not own their host
- * @param refusals of all claims for their hosts
+ * @param offers the nodes' containers, without the containers that do not own their host
+ * @param refusals the refusals among all claims for their hosts
  */
 record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<Refusal> refusals) {
     static PublishedHosts of(Registry registry, Map<NodeName, List<PublishedService>> offers, HeardClaims traefik) {
@@ -48,7 +48,7 @@ record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<Refusal
                 .toList();
     }
 
-    /** For {@code outrider discovered}. */
+    /** Returns the containers that were refused their host, for {@code outrider discovered}. */
     List<NotReached> refused() {
         List<Refusal> contested = contested();
         return refusals.stream()

@@ -9,14 +9,15 @@ import org.bolabaden.outrider.registry.Section;
 /**
  * A container of one node that the others reach at a published port, and not through its Traefik.
  *
- * @param name of the service; a host name in {@code http}
- * @param port at which clients reach it on every node; 0 in {@code http}
- * @param published its port at its node
- * @param gone when it went; empty: it runs
- * @param project its Compose project, or "" outside of one; empty: any project, as in {@code http}, where the host name says which
- *     containers belong together, and from a release that does not tell it
- * @param since when its node first saw it; the epoch from a release that does not tell it
- * @param unknownKeys what another node's release says of it and this release does not know; with any, it is not served
+ * @param name the service's name; a host name in {@code http}
+ * @param port the port at which clients reach it on every node; 0 in {@code http}
+ * @param published its published port on its own node
+ * @param gone when it stopped; empty while it runs
+ * @param project its Compose project, or "" outside of one. Empty stands for any project: in {@code http}, where the
+ *     host name says which containers belong together, and from a release that does not report it
+ * @param since when its node first saw it; the epoch from a release that does not report it
+ * @param unknownKeys the keys from another node's release that this release does not know; if there are any, the
+ *     container is not served
  */
 public record PublishedService(
         Section section,
@@ -35,7 +36,7 @@ public record PublishedService(
                 .map(text -> text.substring(0, Math.min(text.length(), LONGEST_PROJECT)));
     }
 
-    /** One of which everything is understood. */
+    /** Creates a service that has no unknown keys. */
     public PublishedService(
             Section section,
             String name,
@@ -47,7 +48,7 @@ public record PublishedService(
         this(section, name, port, published, gone, project, since, List.of());
     }
 
-    /** One of any project, which has always been there. */
+    /** Creates a service that belongs to any project and has always been there. */
     public PublishedService(Section section, String name, int port, int published, Optional<Instant> gone) {
         this(section, name, port, published, gone, Optional.empty(), Instant.EPOCH);
     }
@@ -61,7 +62,7 @@ public record PublishedService(
         return text.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,200}");
     }
 
-    /** Whether a registry may have it. */
+    /** Returns true if a registry accepts the offer's name and ports. */
     static boolean canBe(PublishedService offer) {
         boolean named = offer.section() == Section.HTTP
                 ? isHost(offer.name()) && offer.port() == 0
@@ -69,7 +70,7 @@ public record PublishedService(
         return named && isPort(offer.published());
     }
 
-    /** With a dot in it: else it is a name of one node's own. */
+    /** Returns true for a valid host name with a dot. A name without one is local to a node. */
     static boolean isHost(String name) {
         return HostName.isValid(name)
                 && !HostName.isAddress(name)
@@ -81,12 +82,12 @@ public record PublishedService(
         return port > 0 && port <= HIGHEST_PORT;
     }
 
-    /** Whether both are one service. */
+    /** Returns true if both containers belong to the same service. */
     boolean isSameAs(PublishedService other) {
         return isSameContainerAs(other) && port == other.port;
     }
 
-    /** Whether both have one name in one project, whatever their ports. */
+    /** Returns true if both containers have the same name in the same project, whatever their ports. */
     boolean isSameContainerAs(PublishedService other) {
         return section == other.section
                 && name.equalsIgnoreCase(other.name)

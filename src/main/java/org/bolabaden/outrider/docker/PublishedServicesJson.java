@@ -11,14 +11,17 @@ import java.util.Set;
 import org.bolabaden.outrider.files.JsonKeys;
 import org.bolabaden.outrider.registry.Section;
 
-/** Services of containers as JSON, among what a node says of itself. One that cannot be is left out, and the others hold. */
+/**
+ * Writes and reads the containers' services as JSON, a part of a node's report. An invalid service is left out, and the
+ * others hold.
+ */
 public final class PublishedServicesJson {
     private static final int MOST = 10_000;
     private static final Set<String> KEYS = Set.of("section", "name", "port", "published", "since", "project", "gone");
 
     private PublishedServicesJson() {}
 
-    /** Writes them; equal ones give equal text. */
+    /** Writes the services into a JSON array. Equal services give equal text. */
     public static void write(List<PublishedService> services, ArrayNode into) {
         services.forEach(service -> {
             var one = into.addObject()
@@ -32,7 +35,7 @@ public final class PublishedServicesJson {
         });
     }
 
-    /** Reads them. */
+    /** Reads the valid services of a JSON array. */
     public static List<PublishedService> read(JsonNode list) {
         List<PublishedService> services = new ArrayList<>();
         for (JsonNode one : list) {

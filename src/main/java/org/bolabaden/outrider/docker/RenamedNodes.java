@@ -9,17 +9,17 @@ import org.bolabaden.outrider.registry.NodeName;
 final class RenamedNodes {
     private RenamedNodes() {}
 
-    /** What the nodes said, under the names that they have after a change of services.yaml. */
-    static <T> Map<NodeName, T> carry(Map<NodeName, T> said, Map<NodeName, Node> before, Map<NodeName, Node> after) {
-        Map<NodeName, T> carried = new TreeMap<>(said);
-        said.forEach((former, word) -> {
+    /** Returns the nodes' values under the names that the nodes have after a change of services.yaml. */
+    static <T> Map<NodeName, T> carry(Map<NodeName, T> byNode, Map<NodeName, Node> before, Map<NodeName, Node> after) {
+        Map<NodeName, T> carried = new TreeMap<>(byNode);
+        byNode.forEach((former, value) -> {
             Node was = before.get(former);
             if (was != null && was.address().isPresent() && !after.containsKey(former)) {
                 after.values().stream()
                         .filter(node -> !before.containsKey(node.name())
                                 && node.address().equals(was.address()))
                         .findFirst()
-                        .ifPresent(node -> carried.put(node.name(), word));
+                        .ifPresent(node -> carried.put(node.name(), value));
                 carried.remove(former);
             }
         });

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.bolabaden.outrider.docker.Container.Port;
 
-/** Reads Docker's list of containers. What one of them lacks, or has in another form, concerns that one alone. Pure. */
+/** Parses Docker's list of containers. A missing or malformed field affects only its container. Pure. */
 final class RunningContainers {
     private static final String SERVICE = "com.docker.compose.service";
 
     private RunningContainers() {}
 
     /**
-     * All that run, by name.
+     * Returns the running containers, sorted by name.
      *
-     * @throws IOException when it is no such list
+     * @throws IOException when the JSON is no list
      */
     static List<Container> read(JsonNode list) throws IOException {
         if (!list.isArray()) {
@@ -44,7 +44,7 @@ final class RunningContainers {
                     port.path("PublicPort").asInt(),
                     all(port.path("IP").asText("")),
                     !port.path("Type").asText("tcp").equals("tcp"));
-            // Once for IPv4 and once for IPv6.
+            // Docker lists a published port twice, once for IPv4 and once for IPv6.
             if (!ports.contains(read)) {
                 ports.add(read);
             }

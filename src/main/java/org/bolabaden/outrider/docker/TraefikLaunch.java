@@ -11,17 +11,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Where a Traefik container has its static configuration from. Traefik takes a file if it finds one, else its flags, else its
- * environment, and never mixes them.
+ * The sources of a Traefik container's static configuration. Traefik takes a file if it finds one, else its flags, else
+ * its environment, and never mixes them.
  *
- * @param flags by name in lower case, such as {@code entrypoints.web.address}; or the same of its environment
+ * @param flags by name in lower case, such as {@code entrypoints.web.address}; or its environment variables in the same
+ *     form
  * @param mounts the paths of the host by those in the container
  */
 public record TraefikLaunch(Map<String, String> flags, Map<String, String> mounts) {
     private static final String VARIABLE = "TRAEFIK_";
     private static final List<String> FILES = List.of("traefik.yml", "traefik.yaml", "traefik.toml");
 
-    /** Of one entry of Docker's list of containers, which does not show the environment. */
+    /** Reads the launch from an entry of Docker's list of containers, which does not show the environment. */
     static Optional<TraefikLaunch> ofRunning(JsonNode container) {
         Map<String, String> mounts = new TreeMap<>();
         container
@@ -35,7 +36,10 @@ public record TraefikLaunch(Map<String, String> flags, Map<String, String> mount
                 mounts);
     }
 
-    /** Empty for another program. An image of the user's own counts as Traefik if it is given entry points. */
+    /**
+     * Reads a container's flags; empty if it is no Traefik. An image of the user's own counts as Traefik if it is given
+     * entry points.
+     */
     static Optional<TraefikLaunch> of(
             String image, List<String> words, Map<String, String> environment, Map<String, String> mounts) {
         Map<String, String> flags = flags(words);
@@ -97,7 +101,7 @@ public record TraefikLaunch(Map<String, String> flags, Map<String, String> mount
         return text.toLowerCase(Locale.ROOT);
     }
 
-    /** Names no value: a flag may hold a token. */
+    /** Lists only the flags' names, because a value may hold a token. */
     @Override
     public String toString() {
         return flags.keySet().toString();

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param starting true if the check has no verdict yet, false if it says unhealthy
  */
 public record UnreadyContainer(Container container, boolean starting) {
-    /** Those of Docker's list. */
+    /** Finds the unready containers in Docker's list. */
     static List<UnreadyContainer> read(JsonNode list) {
         return list.valueStream().flatMap(one -> of(one).stream()).toList();
     }

@@ -11,10 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Fills in the variables of a Compose file as Compose does: from the environment, else from {@code .env} beside the file, else by
- * what the file says itself. A variable that is not set stays as it is written.
+ * Fills in the variables of a Compose file as Compose does: from the environment, else from {@code .env} beside the
+ * file, else from the default in the file. A variable that is not set stays as it is written.
  *
- * @param known by name
+ * @param known the variables' values by name
  */
 record Variables(Map<String, String> known) {
     private static final Pattern START =
@@ -22,10 +22,10 @@ record Variables(Map<String, String> known) {
     private static final Pattern ASSIGNMENT = Pattern.compile(
             "\\s*+(?:export\\s++)?(\\w++)\\s*+[=:]\\s*+(?:\"([^\"]*+)\"|'([^']*+)'|(.*?))(?:\\s++#.*)?\\s*+");
     private static final int DEEPEST = 10;
-    // Lines of .env that each repeat the one before grow exponentially.
+    // Values are limited in length, because lines of .env that each repeat the one before grow exponentially.
     private static final int LONGEST = 65_536;
 
-    /** Those of a directory's files. */
+    /** Reads the variables for the Compose files of a directory. */
     static Variables of(Path directory, Map<String, String> environment) {
         Variables variables = new Variables(new HashMap<>(environment));
         try {
@@ -37,7 +37,7 @@ record Variables(Map<String, String> known) {
                         .forEach(variables::assign);
             }
         } catch (IOException unreadable) {
-            // Its variables are named where they are missing.
+            // An unreadable .env is not reported here: its variables are named where they are missing.
         }
         return variables;
     }
@@ -51,7 +51,7 @@ record Variables(Map<String, String> known) {
         }
     }
 
-    /** The text with all variables that are known. */
+    /** Returns the text with all known variables filled in. */
     String fill(String text) {
         return fill(text, unset -> {}, 0);
     }

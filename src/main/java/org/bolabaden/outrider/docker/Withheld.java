@@ -13,8 +13,9 @@ import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.Registry;
 
 /**
- * The hosts and routers that Outrider's own labels keep at home. Traefik drops the router of a stopped container later than Docker tells
- * of the stop, so each is kept a little longer: in that moment it would be offered to the other nodes. Not for several threads.
+ * The hosts and routers that Outrider's own labels keep from being shared. Traefik drops a stopped container's router
+ * later than Docker reports the stop. So each name is withheld a little longer, or it would be offered to the other
+ * nodes in that moment. Not thread-safe.
  */
 final class Withheld {
     private static final Duration AFTER_THE_STOP = Duration.ofSeconds(10);
@@ -22,7 +23,10 @@ final class Withheld {
     private final Map<String, Instant> stopped = new HashMap<>();
     private Set<String> running = Set.of();
 
-    /** All of them in order, when the running containers withhold those. */
+    /**
+     * Takes the names that the running containers withhold, and returns them sorted, together with those of containers
+     * that have just stopped.
+     */
     List<String> with(Set<String> now, Instant at) {
         running.forEach(name -> stopped.put(name, at));
         running = now;
@@ -33,7 +37,7 @@ final class Withheld {
                 .toList();
     }
 
-    /** The registry that leaves those to this node. */
+    /** Returns the registry with these hosts and routers excluded from sharing. */
     static Registry from(Registry files, List<String> names) {
         DiscoveryRules rules = files.discovery();
         Stream<String> hosts = names.stream().filter(HostName::isValid).map(host -> "!" + host);

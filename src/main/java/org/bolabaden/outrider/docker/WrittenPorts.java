@@ -6,7 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.docker.Container.Port;
 
-/** Ports as Compose files have them in short: {@code 80}, {@code 8080:80}, {@code 127.0.0.1:9000-9002:80-82/udp}. Pure. */
+/**
+ * Parses the short syntax of ports in Compose files: {@code 80}, {@code 8080:80},
+ * {@code 127.0.0.1:9000-9002:80-82/udp}. Pure.
+ */
 final class WrittenPorts {
     private static final Pattern SHORT = Pattern.compile(
             "(?:(?:(?<address>\\[[0-9A-Fa-f:.]+]|[0-9A-Za-z.-]+):)?"
@@ -16,9 +19,9 @@ final class WrittenPorts {
     private WrittenPorts() {}
 
     /**
-     * All that a text stands for.
+     * Returns all ports that a text stands for.
      *
-     * @throws IllegalArgumentException when it is none of these
+     * @throws IllegalArgumentException when the text is not in the short syntax
      */
     static List<Port> read(String text) {
         Matcher ports = SHORT.matcher(text.strip());
@@ -34,9 +37,9 @@ final class WrittenPorts {
     }
 
     /**
-     * The same in parts.
+     * Returns the ports for the parts of a port's definition.
      *
-     * @param published empty: Docker chooses it, or there is none
+     * @param published empty if Docker chooses the host's port, or there is none
      */
     static List<Port> ports(String inside, String published, String address, String protocol) {
         int[] within = range(inside);

@@ -6,7 +6,10 @@ import java.util.stream.Stream;
 
 /** A condition of a haproxy.cfg. Negations stand at the tests alone, and {@link #all} and {@link #any} keep it flat. Pure. */
 sealed interface Acl {
-    /** What is left to decide for such a request: true, false, or tests of the visitor and unknown ones. */
+    /**
+     * Simplifies the condition for a sample request. The result is true, false, or the tests that remain: those of the
+     * visitor, and unknown ones.
+     */
     default Acl given(SampleRequest request) {
         return this;
     }
@@ -52,7 +55,7 @@ sealed interface Acl {
     enum Truth implements Acl {
         TRUE,
         FALSE,
-        /** It may hold for some requests and not for others. */
+        /** The condition may hold for some requests and not for others. */
         UNKNOWN;
 
         @Override
@@ -128,7 +131,10 @@ sealed interface Acl {
             return holds ? Truth.TRUE : host.contains("*") && mayHoldAtTheStar(host) ? Truth.UNKNOWN : Truth.FALSE;
         }
 
-        /** Whole names, ends and domains with a dot have samples of their own. */
+        /**
+         * Returns true if this test may match a name for which the sample's star stands. Whole names, ends and domains
+         * with a dot have samples of their own.
+         */
         private boolean mayHoldAtTheStar(String host) {
             int dot = value.indexOf('.');
             boolean oneLabel = host.startsWith("*.") && host.lastIndexOf('*') == 0;
@@ -153,7 +159,7 @@ sealed interface Acl {
         }
     }
 
-    /** {@code ssl_fc}. */
+    /** The test {@code ssl_fc}: HAProxy has terminated TLS for the request. */
     record Tls() implements Acl {
         @Override
         public Acl given(SampleRequest request) {
@@ -161,7 +167,10 @@ sealed interface Acl {
         }
     }
 
-    /** The connection begins with a hello of TLS that HAProxy passes on. One with a name does. */
+    /**
+     * The test that the connection begins with a TLS ClientHello which HAProxy passes on. A connection with a server
+     * name does.
+     */
     record Hello() implements Acl {
         @Override
         public Acl given(SampleRequest request) {

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.registry.HostPattern;
 
 /** Reads the conditions of a section of haproxy.cfg. A test that it does not know is {@link Truth#UNKNOWN}, never true or false. Pure. */
 final class AclReader {
-    /** What HAProxy knows of a request when a rule runs. Beyond that, a test's result depends on the timing. */
+    /** The facts about a request that HAProxy has when a rule runs. A test of anything else depends on the timing. */
     enum Knowledge {
         ADDRESS("src"),
         RESPONSE("src|ssl_fc"),
@@ -34,7 +34,10 @@ final class AclReader {
         }
     }
 
-    /** A fetch, the match in its name, its argument, converters that change no name, and the flags. */
+    /**
+     * Matches an ACL test: a fetch, the match in its name, its argument, converters that change no host name, the
+     * flags, and the values.
+     */
     private static final Pattern TEST = Pattern.compile(
             "([\\w.]+?)(?:_(beg|end|dom|sub))?(\\([^() ]*\\))?"
                     + "((?:,lower|,host_only|,field\\(1,:\\)){0,3})((?: -i| -m (?:str|beg|end|dom|sub|ip)){0,3})(?: --)?(?: (?!-)(.+))?");
@@ -54,7 +57,11 @@ final class AclReader {
                 .forEach(line -> ports.add(line.word(1).substring(line.word(1).lastIndexOf(':') + 1)));
     }
 
-    /** @param condition from {@code if} or {@code unless} on; none: it always holds */
+    /**
+     * Parses a rule's condition.
+     *
+     * @param condition the words from {@code if} or {@code unless} on; without any, the condition always holds
+     */
     Acl condition(List<String> condition, Knowledge known) {
         if (condition.isEmpty()) {
             return Truth.TRUE;
@@ -164,7 +171,8 @@ final class AclReader {
         if (match.matches("str|end|dom") && !HostPattern.parse(whole).equals(Optional.of(whole))) {
             return Truth.UNKNOWN;
         }
-        // Our edges do not look at the port. Only the frontend's own one goes without saying.
+        // Outrider's edges ignore the port in a host, so a test with a port is understood only if that is the
+        // frontend's own.
         return new Acl.Host(match, name)
                 .and(host.group(2) == null || ports.contains(host.group(2)) ? Truth.TRUE : Truth.UNKNOWN);
     }

@@ -8,14 +8,14 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.importing.Acl.Truth;
 import org.bolabaden.outrider.registry.AddressRange;
 
-/** Says a refusal of haproxy.cfg that goes by the visitor's address as {@code allow}. Pure. */
+/** Converts a refusal of haproxy.cfg that goes by the visitor's address into the key {@code allow}. Pure. */
 final class AllowedAddresses {
     private AllowedAddresses() {}
 
     /**
-     * The lists that a visitor has to be in, all of them, to pass.
+     * Returns the address lists that a visitor must all be in to pass.
      *
-     * @return empty if the refusal asks for anything else, such as a list of those who are kept out
+     * @return empty if the refusal tests anything else, such as a list of addresses that are kept out
      */
     static Optional<List<List<String>>> of(Acl refused) {
         if (refused.equals(Truth.FALSE)) {
@@ -36,7 +36,7 @@ final class AllowedAddresses {
         return Optional.of(lists);
     }
 
-    /** Keeps of the draft's allow what is also in that list. */
+    /** Restricts the draft's {@code allow} to the addresses that are also in these ranges. */
     static void narrow(ServiceDraft draft, List<String> ranges) {
         List<String> before =
                 draft.keys.path("allow").valueStream().map(JsonNode::asText).toList();

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.traefik.model.Protocol;
 import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.TraefikService;
 
-/** Says a router's service by keys of services.yaml: its servers, how they are checked, and how they are spoken to. */
+/** Converts a router's service into keys of services.yaml: its servers, their check, and their protocol. */
 final class BalancerKeys {
     private static final int MOST_SERVICES = 100;
 
@@ -33,7 +33,7 @@ final class BalancerKeys {
         this.draft = draft;
     }
 
-    /** Returns false if Traefik answers these requests itself, or does not say who does. */
+    /** Returns false if Traefik answers these requests itself, or does not show their servers. */
     static boolean hasServers(List<Passage> passages) {
         return passages.stream()
                 .flatMap(passage -> passage.services().stream())
@@ -73,7 +73,7 @@ final class BalancerKeys {
             lost.add("it leads to no server in these files" + (name.isEmpty() ? "" : ": " + name + " is missing"));
         } else {
             UnreadKeys keys = UnreadKeys.ofElement(service.definition());
-            // The chain resolver has these.
+            // The chain resolver handles the service's middlewares.
             keys.harmless("middlewares");
             balancer(service, keys);
             parts(service, keys);
@@ -81,7 +81,10 @@ final class BalancerKeys {
         }
     }
 
-    /** A mirror, and a part without weight, answer no visitor. */
+    /**
+     * Follows the parts of a weighted, failover or mirroring service. Mirrors and parts without weight are left out,
+     * since they answer no visitor.
+     */
     private void parts(TraefikService service, UnreadKeys keys) {
         for (String kind : keys.dropped("weighted highestRandomWeight failover mirroring")) {
             KeyTree own = keys.take(kind);
@@ -107,7 +110,8 @@ final class BalancerKeys {
             UnreadKeys own = new UnreadKeys(server);
             String url = own.take(draft.isTcp() ? "address" : "url").text();
             KeyTree weight = own.take("weight");
-            // With it, the URL's path keeps visitors from the server's other paths.
+            // With preservePath, the URL's path keeps visitors from the server's other paths, so losing it closes the
+            // service.
             own.dropped("preservePath tls").forEach(key -> draft.close(key + " of a server"));
             own.rest().forEach(key -> draft.close("the key " + key + " of a server"));
             boolean reached = setUp.reaches(service, url);
@@ -135,7 +139,7 @@ final class BalancerKeys {
                 servers.stream().anyMatch(server -> server.scheme().equals("https")));
     }
 
-    /** No key of a check keeps a visitor out. */
+    /** Converts the health check. An unknown key only gets a note, since no key of a check keeps a visitor out. */
     private void check(KeyTree check) {
         UnreadKeys keys = new UnreadKeys(check);
         for (String key :
@@ -146,7 +150,10 @@ final class BalancerKeys {
         keys.rest().forEach(key -> draft.lacks("healthCheck." + key));
     }
 
-    /** A backend by URL is asked by its own name, one by host and port by the visitor's. */
+    /**
+     * Returns a server as a backend. A backend given by URL gets its own name as Host, and one given by host and port
+     * gets the visitor's.
+     */
     private String place(Server server, boolean mixed) {
         String scheme = server.scheme();
         String authority = server.url.replaceFirst("^\\w+://([^/]*@)?([^/]*).*", "$2");

@@ -34,7 +34,7 @@ final class ContainerLabels {
     private final RunningRouters running;
     private final ObjectNode root;
     private final Map<String, String> unreachable = new HashMap<>();
-    /** The ports inside that a router leads to. No tcp service is made of them, which would lead round the router. */
+    /** The container's ports that a router leads to. They get no tcp service, which would bypass the router. */
     private final Set<Integer> routed = new TreeSet<>();
 
     private ContainerLabels(Container container, String node, RunningRouters running) {
@@ -46,7 +46,7 @@ final class ContainerLabels {
                 : JsonNodeFactory.instance.objectNode();
     }
 
-    /** What the container gives to a Traefik with these settings. */
+    /** Returns the routers, services and middlewares that the container gives to a Traefik with these settings. */
     static TraefikSource read(Container container, String node, StaticSettings settings, RunningRouters running) {
         return new ContainerLabels(container, node, running).source(settings);
     }
@@ -127,7 +127,10 @@ final class ContainerLabels {
         });
     }
 
-    /** Replicas that run share this name. The place of a Compose file does not tell two projects apart. */
+    /**
+     * Returns the name of the container's default service, which running replicas share. A container from a Compose
+     * file gets a hash, since its place does not tell two projects apart.
+     */
     private String defaultService() {
         return container.place().matches("[\\w.-]+")
                 ? RunningRouters.defaultName(container)
@@ -140,7 +143,7 @@ final class ContainerLabels {
         String scheme = protocol == Protocol.HTTP ? remove(server, "scheme").asText("http") + "://" : "";
         String port = remove(server, "port").asText("");
         if (balancer.has("servers")) {
-            // Traefik has no such label: under this name it counts as unknown.
+            // Traefik has no label "servers", so the key is renamed to count as unknown.
             balancer.set("servers[]", balancer.remove("servers"));
         }
         balancer.putArray("servers").add(server);

@@ -15,12 +15,13 @@ import java.util.stream.Stream;
 /**
  * Makes services of an entrance of haproxy.cfg. Pure.
  *
- * <p>HAProxy takes the first rule that holds, and services.yaml the closest host and the longest path. So no rule is translated by
- * itself. Sample requests for every host and path that a rule names are walked through all rules, from the widest place to the closest.
- * A place becomes a service if its fate differs from that of the service which would get its requests otherwise.
+ * <p>HAProxy takes the first rule that holds, and services.yaml the closest host and the longest path. So no rule is
+ * translated by itself. Sample requests for every host and path that a rule names are walked through all rules, from
+ * the widest place to the closest. A place (a host and a path) becomes a service if the fate of its requests differs
+ * from that of the service which would get its requests otherwise.
  */
 final class EntranceServices {
-    /** The work grows with hosts, paths and rules; this much takes a few seconds. */
+    /** The work grows with hosts, paths and rules, and is limited to what takes a few seconds. */
     private static final long MOST_WORK = 10_000_000;
 
     private static final int WORK_OF_A_SAMPLE = 30;
@@ -81,7 +82,10 @@ final class EntranceServices {
         }
     }
 
-    /** Places with the same fate are one service, where their hosts have the same paths. */
+    /**
+     * Returns the drafts. Places whose requests are treated alike become one service, if their hosts have the same
+     * paths.
+     */
     private Stream<Finding> drafts() {
         Collection<List<PlacedService>> ofHosts = grouped(
                 services.values().stream(),

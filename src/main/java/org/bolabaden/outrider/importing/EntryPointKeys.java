@@ -6,15 +6,15 @@ import org.bolabaden.outrider.traefik.model.KeyTree;
 
 /** Accounts for the keys of the entry point at which a router takes its requests. */
 final class EntryPointKeys {
-    // The chain resolver has the middlewares, the router's TLS has the defaults, and the entrance has address and
-    // redirection.
+    // These keys are handled elsewhere: the middlewares by the chain resolver, the TLS defaults with the router's TLS,
+    // and address and redirection by the entrance.
     private static final String ELSEWHERE = "name address asDefault http.middlewares http.tls http.redirections";
     private static final String HARMLESS = "reusePort allowACMEByPass transport http2 http3 udp observability"
             + " http.encodeQuerySemicolons http.sanitizePath http.maxHeaderBytes";
 
     private EntryPointKeys() {}
 
-    /** Call it when the draft has its middlewares. */
+    /** Notes or closes the draft for the entry point's keys. Call this after the draft has got its middlewares. */
     static void say(EntryPoint entryPoint, ServiceDraft draft) {
         String of = " of the entry point " + entryPoint.name();
         UnreadKeys keys = new UnreadKeys(entryPoint.definition());

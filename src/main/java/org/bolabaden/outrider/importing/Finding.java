@@ -3,23 +3,23 @@ package org.bolabaden.outrider.importing;
 import java.util.List;
 import java.util.Set;
 
-/** Something that a services.yaml could say of a container, or why it says nothing. */
+/** One result of an import: a service for services.yaml, or the reason why a container or router gets none. */
 public sealed interface Finding permits ServiceDraft, Finding.ByPort, Finding.LeftOut {
-    /** The container and where it was found. */
+    /** The name of the container or router, and where it was found. */
     String from();
 
     /**
-     * Clients reach it by port.
+     * A container that clients reach by port.
      *
-     * @param published at which the container is reached on its node
-     * @param closedBy what may have kept a client out, and is not converted
+     * @param published the port at which the container is reached on its node
+     * @param closedBy the settings that may have kept a client out and are not converted
      */
     record ByPort(String from, String name, int published, String backend, List<String> closedBy) implements Finding {}
 
     /**
-     * It stays out.
+     * A container or router that is left out of services.yaml.
      *
-     * @param guarded hosts of which it kept somebody out: their other services would get its requests
+     * @param guarded the hosts at which it kept some clients out; their other services would get its requests
      */
     record LeftOut(String from, String reason, Set<String> guarded) implements Finding {
         LeftOut(String from, String reason) {

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.importing.ProxySection.Line;
 
 /**
- * Says the health check of a backend of haproxy.cfg. A check may choose who gets the traffic, as that for a primary does. So one that is
- * not understood closes the service. Pure.
+ * Converts the health check of a backend of haproxy.cfg. A check may choose which server gets the traffic, as that for
+ * a primary does, so a check that is not understood closes the service. Pure.
  */
 record HaproxyCheckKeys(ServiceDraft draft) {
     private static final String OPTION =
@@ -19,7 +19,10 @@ record HaproxyCheckKeys(ServiceDraft draft) {
             "(?i)tcp-check (connect|comment .*"
                     + "|send (AUTH [^\r\n]+|PING|info( replication)?|QUIT)\r?\n|expect r?string (\\+?OK|\\+?PONG|role:(master|slave)))");
 
-    /** The last option counts. A section's own steps replace those of its defaults. */
+    /**
+     * Takes the check's lines from a section. The last check option counts, and a section's own steps replace those of
+     * its defaults.
+     */
     static void take(ProxySection section, UnreadLines lines, boolean http, ServiceDraft draft) {
         HaproxyCheckKeys check = new HaproxyCheckKeys(draft);
         List<Line> httpSteps = own(section, lines.take("http-check .+"));

@@ -10,10 +10,10 @@ import org.bolabaden.outrider.importing.ProxySection.Line;
 /**
  * A port of a frontend of haproxy.cfg.
  *
- * @param line the first that binds it
- * @param port 0: it is a socket, a range of ports or a variable
+ * @param line the first line that binds it
+ * @param port 0 for a socket, a range of ports or a variable
  * @param everywhere whether it is bound at all addresses
- * @param draft what holds for each request that comes in by it
+ * @param draft the keys and notes for every request that comes in at this port
  */
 record HaproxyDoor(HaproxyProxy frontend, Line line, int port, boolean tls, boolean everywhere, ServiceDraft draft) {
     private static final Pattern FLAGS = Pattern.compile(
@@ -23,7 +23,7 @@ record HaproxyDoor(HaproxyProxy frontend, Line line, int port, boolean tls, bool
     private static final Pattern PORT = Pattern.compile(".*:([1-9][0-9]{0,4})");
     private static final Pattern EVERYWHERE = Pattern.compile("((ipv|quic)[46]@)?(\\*|0\\.0\\.0\\.0|::|\\[::])?:[^:]*");
 
-    /** Binds of the same port are one door. */
+    /** Returns the ports of a frontend. Several binds of one port are merged. */
     static List<HaproxyDoor> of(HaproxyProxy frontend) {
         Map<List<Object>, HaproxyDoor> doors = new LinkedHashMap<>();
         for (Line line : frontend.binds()) {
@@ -71,7 +71,7 @@ record HaproxyDoor(HaproxyProxy frontend, Line line, int port, boolean tls, bool
         return new HaproxyDoor(frontend, line, port, tls, everywhere || other.everywhere, draft);
     }
 
-    /** Whether it is at port 80 without TLS, or at 443 with it. */
+    /** Returns true for port 80 without TLS, and for port 443 with it. */
     boolean isUsual() {
         return port == (tls ? 443 : 80);
     }

@@ -9,13 +9,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.importing.HaproxyRule.Stage;
 
-/** The doors of a haproxy.cfg that become one edge: a port, or one for plain HTTP and one for HTTPS. Tells each sample's fate. */
+/**
+ * The frontend ports of a haproxy.cfg that become one edge: a single port, or one for plain HTTP and one for HTTPS. It
+ * works out what HAProxy does with each sample request.
+ */
 final class HaproxyEntrance {
     private final List<HaproxyDoor> doors;
     private final Function<String, Optional<HaproxyProxy>> backends;
     private final Map<List<RequestWalk>, RequestFate> fates = new HashMap<>();
 
-    /** @param doors one, or that with TLS and then the plain one */
+    /**
+     * Creates the entrance.
+     *
+     * @param doors a single port, or the port with TLS and then the plain one
+     */
     HaproxyEntrance(List<HaproxyDoor> doors, Function<String, Optional<HaproxyProxy>> backends) {
         this.doors = doors;
         this.backends = backends;
@@ -37,9 +44,9 @@ final class HaproxyEntrance {
                 .map(kind::cast);
     }
 
-    /** The fates of that host's requests, by their paths. */
+    /** Returns a function that gives HAProxy's treatment of that host's requests for each path. */
     Function<String, RequestFate> of(String host) {
-        // Most rules are for other hosts, and are put aside once.
+        // Most rules are for other hosts, so they are filtered out once for all paths.
         List<List<HaproxyRule>> rules = doors.stream()
                 .map(door -> HaproxyRule.given(door.frontend().rules(), new SampleRequest(host, "", door.tls())))
                 .toList();

@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.importing.ProxySection.Line;
 
-/** Says {@code option httpchk} and its {@code http-check} lines, if they are one request and one expectation. Pure. */
+/**
+ * Converts {@code option httpchk} and its {@code http-check} lines, if they are one request and one expectation. Pure.
+ */
 record HaproxyHttpCheckKeys(ServiceDraft draft) {
     void say(Line option, List<Line> steps, boolean http) {
         if (!http) {
@@ -32,7 +34,10 @@ record HaproxyHttpCheckKeys(ServiceDraft draft) {
         return draft.mapping("check");
     }
 
-    /** Old files put headers behind the version: {@code HTTP/1.1\r\nHost:\ www}. */
+    /**
+     * Converts the request of {@code option httpchk}. Old files put headers after the version:
+     * {@code HTTP/1.1\r\nHost:\ www}.
+     */
     private void request(Line option) {
         boolean pathAlone = option.words().size() <= 3;
         String path = option.word(pathAlone ? 2 : 3);
@@ -95,7 +100,7 @@ record HaproxyHttpCheckKeys(ServiceDraft draft) {
         }
         ObjectNode expect = check().withObjectProperty("expect");
         if (step.word(2).equals("string")) {
-            // HAProxy then does not look at the status.
+            // With "expect string" HAProxy does not look at the status.
             expect.put("status", "200-599").put("body", step.word(3));
         } else if (step.word(3).contains(",")) {
             Stream.of(step.word(3).split(",")).forEach(expect.putArray("status")::add);

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.importing.ProxySection.Line;
 
-/** Says the settings of a backend of haproxy.cfg by keys of services.yaml. Pure. */
+/** Converts the settings of a backend of haproxy.cfg into keys of services.yaml. Pure. */
 final class HaproxyKeys {
     /** HAProxy reads the first letters of a unit alone: {@code 15min} and {@code 30sec} are times. */
     private static final Pattern TIME = Pattern.compile("([0-9]{1,9})(?:(ms|s|m|h|d)[a-z]*)?");
@@ -22,7 +22,11 @@ final class HaproxyKeys {
 
     private HaproxyKeys() {}
 
-    /** @param http whether the frontend speaks HTTP */
+    /**
+     * Takes a backend's settings from its lines.
+     *
+     * @param http whether the frontend speaks HTTP
+     */
     static ServiceDraft take(ProxySection section, UnreadLines lines, boolean http) {
         HaproxyKeys keys = new HaproxyKeys();
         Optional<Line> server = lines.takeLast("timeout server \\S+");
@@ -52,7 +56,7 @@ final class HaproxyKeys {
         switch (line.word(1)) {
             case "roundrobin", "static-rr" -> {}
             case "leastconn" -> draft.keys.put("balance", "leastconn");
-            // It keeps the later servers idle, as spares.
+            // "balance first" keeps the later servers idle as spares, which services.yaml cannot express.
             case "first" -> draft.close(line.toString());
             default -> draft.lacks(line + ": the servers take turns");
         }

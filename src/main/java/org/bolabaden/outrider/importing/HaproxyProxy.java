@@ -7,10 +7,11 @@ import org.bolabaden.outrider.importing.HaproxyRule.Action;
 import org.bolabaden.outrider.importing.ProxySection.Line;
 
 /**
- * A frontend, backend or listen section with each line accounted for: it is harmless, a rule, a bind or a setting, or it closes.
+ * A frontend, backend or listen section with each line accounted for: a line is harmless, a rule, a bind or a setting,
+ * or else it closes the service.
  *
- * @param asFrontend what holds for each request that comes in by it
- * @param asBackend what holds for each request that its servers get
+ * @param asFrontend the keys and notes for every request that comes in by this section
+ * @param asBackend the keys and notes for every request that its servers get
  * @param unknown the lines that no reader knows
  */
 record HaproxyProxy(
@@ -22,7 +23,11 @@ record HaproxyProxy(
         List<Line> unknown) {
     private static final int LINES_IN_A_COMMENT = 8;
 
-    /** @param http whether the frontend speaks HTTP */
+    /**
+     * Reads a section.
+     *
+     * @param http whether the frontend speaks HTTP
+     */
     static HaproxyProxy of(ProxySection section, boolean http) {
         UnreadLines lines = new UnreadLines(section);
         lines.take(HarmlessLines.SETTLED);
@@ -38,7 +43,8 @@ record HaproxyProxy(
         lines.takeLast("compression algo .+").filter(_ -> http).ifPresent(_ -> common.keys.put("compress", true));
         List<HaproxyRule> rules = RuleReader.take(section, lines, http);
         List<Line> binds = section.isFrontend() ? lines.take("bind .+") : List.of();
-        // A frontend inherits these from its defaults too, where they have no effect.
+        // Backend settings are taken from every section, since a frontend inherits them from its defaults too, without
+        // effect.
         ServiceDraft backend = HaproxyKeys.take(section, lines, http);
         lines.rest().forEach(line -> common.close(line.toString()));
         backend.adopt(common);
@@ -55,7 +61,7 @@ record HaproxyProxy(
                 Stream.concat(lines.rest().stream(), unknownRules).toList());
     }
 
-    /** The backends that its rules name. */
+    /** The backends that the section's rules route to. */
     Stream<String> targets() {
         return rules.stream()
                 .filter(rule -> rule.action() == Action.USE_BACKEND)

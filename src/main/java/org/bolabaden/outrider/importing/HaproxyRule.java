@@ -21,7 +21,7 @@ record HaproxyRule(Line line, Stage stage, Action action, Acl condition) {
     }
 
     enum Action {
-        /** Skips the remaining rules of its stage. */
+        /** The rule skips the remaining rules of its stage. */
         ALLOW,
         REFUSE,
         LOGIN,
@@ -42,7 +42,7 @@ record HaproxyRule(Line line, Stage stage, Action action, Acl condition) {
         return new HaproxyRule(line, stage, action, other);
     }
 
-    /** Those that may act on such a request, each with what is left of its condition. */
+    /** Returns the rules that may act on the sample request, each with the rest of its condition. */
     static List<HaproxyRule> given(List<HaproxyRule> rules, SampleRequest request) {
         return rules.stream()
                 .map(rule -> rule.when(rule.condition.given(request)))

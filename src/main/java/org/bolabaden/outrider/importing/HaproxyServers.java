@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.importing.ProxySection.Line;
 import org.bolabaden.outrider.registry.HostPattern;
 
-/** Says the servers of a backend of haproxy.cfg. A service has one check and one protocol, so its servers have to agree. Pure. */
+/**
+ * Converts the servers of a backend of haproxy.cfg. A service has one check and one protocol, so its servers have to
+ * agree. Pure.
+ */
 record HaproxyServers(ServiceDraft draft, boolean http) {
     private static final Pattern FLAGS = Pattern.compile(
             "(no-)?(check|check-ssl|check-send-proxy|ssl|backup|send-proxy|send-proxy-v2|tfo)|enabled|disabled|no-(sslv3|tlsv1\\d|tls-tickets)");
@@ -60,8 +63,8 @@ record HaproxyServers(ServiceDraft draft, boolean http) {
         boolean weighted = all.stream().anyMatch(server -> server.options.has("weight"));
         List<Server> serving = new ArrayList<>();
         for (Server server : all) {
-            // Given traffic, a spare database would be a second primary. Where Outrider finds the primary, it gets
-            // none.
+            // Backup servers are left out, since a spare database with traffic would be a second primary. They stay if
+            // Outrider finds the primary.
             if (server.options.has("disabled") || (server.options.has("backup") && !draft.keys.has("primary"))) {
                 draft.lacks("the server " + server.line.word(1) + ", which is backup or disabled");
             } else {

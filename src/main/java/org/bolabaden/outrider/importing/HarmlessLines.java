@@ -6,9 +6,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.importing.ProxySection.Line;
 
-/** The lines of a haproxy.cfg that decide neither who gets in nor which application answers. Every other line must be converted. */
+/**
+ * The lines of a haproxy.cfg that decide neither which clients get in nor which application answers. Every other line
+ * must be converted.
+ */
 final class HarmlessLines {
-    /** Of a proxy: logs, tuning, and what the built-in templates have in their own way. An ACL or variable acts only through a rule. */
+    /**
+     * The harmless lines of a proxy section: logs, tuning, and settings that the built-in templates have in their own
+     * way. An ACL or a variable acts only through a rule.
+     */
     static final Pattern SETTLED = beginning("""
             mode http, mode tcp, acl, enabled, disabled, description, id, log, no log, log-format, log-format-sd, log-tag, error-log-format,
             capture, declare capture, unique-id-format, retries, backlog, fullconn, http-reuse, hash-type, bind-process, stick-table,
@@ -22,7 +28,7 @@ final class HarmlessLines {
             (no )?option (abortonclose|allbackups|prefer-last-server|http-ignore-probes|idle-close-on-response|redispatch),
             (http-request|http-response|tcp-request \\w+) (capture|set-log-level|track-sc\\d|(un)?set-var\\S*)""");
 
-    /** Of a proxy: what a visitor may notice, so that a comment names it. */
+    /** The harmless lines of a proxy section whose loss a visitor may notice, so that a comment names them. */
     static final Pattern NOTICEABLE = beginning("""
             maxconn, errorfile, errorfiles, errorloc, errorloc302, errorloc303, http-error, retry-on, srvtimeout, email-alert,
             unique-id-header, compression offload, filter compression, filter cache, http-request cache-use, http-response cache-store,

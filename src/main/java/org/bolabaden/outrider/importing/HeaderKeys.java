@@ -5,9 +5,9 @@ import java.util.Map;
 import org.bolabaden.outrider.traefik.model.KeyTree;
 
 /**
- * Says a {@code headers} middleware by {@code request_headers} and {@code response_headers}.
+ * Converts a {@code headers} middleware into {@code request_headers} and {@code response_headers}.
  *
- * @param name of the middleware
+ * @param name the middleware's name
  */
 record HeaderKeys(String name, UnreadKeys keys, ServiceDraft draft) {
     private static final List<List<String>> FIXED = List.of(
@@ -21,18 +21,18 @@ record HeaderKeys(String name, UnreadKeys keys, ServiceDraft draft) {
             Map.entry("contentSecurityPolicyReportOnly", "Content-Security-Policy-Report-Only"),
             Map.entry("referrerPolicy", "Referrer-Policy"),
             Map.entry("permissionsPolicy", "Permissions-Policy"));
-    // Without the headers of CORS a browser allows less, not more.
+    // These keys can be dropped safely: without the CORS headers a browser allows less, not more.
     private static final String DROPPED =
             "accessControlAllowHeaders accessControlAllowMethods accessControlExposeHeaders"
                     + " accessControlAllowOriginList accessControlAllowOriginListRegex accessControlMaxAge accessControlAllowCredentials"
                     + " addVaryHeader featurePolicy publicKey isDevelopment";
 
-    /** Always returns true: the keys that are left close the service. */
+    /** Converts the middleware, and always returns true. The keys that it leaves unread close the service. */
     boolean say() {
-        // These say how the middleware recognises HTTPS, to which each service redirects.
+        // These keys only say how the middleware recognises HTTPS, to which every service redirects.
         keys.harmless("forceSTSHeader sslRedirect sslTemporaryRedirect sslProxyHeaders hostsProxyHeaders");
         keys.dropped(DROPPED).forEach(key -> draft.lacks(key + " of " + name));
-        // An answer passes the middlewares backwards, so that the first one has the last word on it.
+        // A response passes the middlewares in reverse order, so the headers of earlier middlewares win.
         KeyTree earlier = new KeyTree(draft.keys.path("response_headers").deepCopy());
         KeyTree request = keys.take("customRequestHeaders");
         request.keys().forEach(header -> request(header, request.at(header).text()));
@@ -56,7 +56,8 @@ record HeaderKeys(String name, UnreadKeys keys, ServiceDraft draft) {
         }
         forget("request_headers", header);
         draft.header("request_headers", header, value);
-        // A secret is not printed. Until the user adds it, a visitor must not be able to send the header himself.
+        // A secret value is not printed. Until the user adds it, the header is removed, so that a visitor cannot send
+        // it.
         draft.mapping("request_headers").putIfAbsent(header, draft.keys.textNode(""));
     }
 
@@ -67,7 +68,7 @@ record HeaderKeys(String name, UnreadKeys keys, ServiceDraft draft) {
         }
     }
 
-    /** Recipes for WebSockets set Connection, which services.yaml refuses. */
+    /** Returns false for the header Connection, which recipes for WebSockets set and services.yaml refuses. */
     private boolean isSettable(String header) {
         if (header.equalsIgnoreCase("Connection")) {
             draft.lacks("the header Connection of " + name);

@@ -14,15 +14,19 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.HostPattern;
 
 /**
- * Chooses the doors of a haproxy.cfg that become our edges' two ports for HTTP. A firewall may have guarded any other port, so its
- * services are closed. Pure.
+ * Chooses the frontend ports of a haproxy.cfg that become the edge's two HTTP ports. A firewall may have guarded any
+ * other port, so its services are closed. Pure.
  *
- * @param services of one door, or of one with TLS and a plain one
+ * @param services makes the services of one port, or of a TLS port and a plain one
  */
 record HttpDoors(String file, Function<List<HaproxyDoor>, List<Finding>> services) {
     private static final String SHARED = ", and all http services share the edge's two ports";
 
-    /** @param serves whether a door leads to any server */
+    /**
+     * Returns the services of all HTTP ports.
+     *
+     * @param serves tells whether a port leads to any server
+     */
     List<Finding> read(List<HaproxyDoor> doors, Predicate<HaproxyDoor> serves) {
         List<HaproxyDoor> main = main(doors, serves);
         main.stream()
@@ -51,7 +55,10 @@ record HttpDoors(String file, Function<List<HaproxyDoor>, List<Finding>> service
         return found;
     }
 
-    /** Those at 443 and 80. Without them, as in a container, one frontend's two ports belong together in the same way. */
+    /**
+     * Returns the main ports: 443 and 80. Without these, as in a container, the two ports of a single frontend take
+     * their place.
+     */
     private static List<HaproxyDoor> main(List<HaproxyDoor> doors, Predicate<HaproxyDoor> serves) {
         List<HaproxyDoor> usual = oneOfEachKind(doors.stream().filter(HaproxyDoor::isUsual));
         List<HaproxyDoor> serving = doors.stream().filter(serves).toList();

@@ -10,16 +10,16 @@ import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.registry.yaml.SourceFile;
 
 /**
- * Finds what a services.yaml would say of files or of running containers.
+ * Finds the services for a services.yaml in files or in running containers.
  *
- * @param node on which the containers run
- * @param traefik what a running Traefik has told
+ * @param node the node on which the containers run
+ * @param traefik the configuration of a running Traefik, if one was asked
  */
 public record Import(String node, RunningRouters traefik) {
     /**
-     * Of files of Compose, Traefik and HAProxy.
+     * Imports files of Compose, Traefik and HAProxy.
      *
-     * @param environment whose variables the Compose files use
+     * @param environment the variables for the Compose files
      * @throws ConfigurationException if one of the files cannot be read
      */
     public List<Finding> ofFiles(List<SourceFile> sources, Map<String, String> environment, ComposeProgram compose)
@@ -37,7 +37,7 @@ public record Import(String node, RunningRouters traefik) {
         return Stream.concat(found.stream(), files.found().stream()).toList();
     }
 
-    /** Of the containers that Docker lists. */
+    /** Imports the containers that Docker lists. */
     public List<Finding> ofContainers(List<Container> containers) {
         return TraefikImport.read(ProxyFiles.NONE, containers, List.of(), traefik, node);
     }

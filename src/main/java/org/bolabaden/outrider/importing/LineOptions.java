@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param unknown the first option that is not known; the words behind it cannot be told apart
  */
 record LineOptions(Map<String, String> values, Optional<String> unknown) {
-    /** A later option replaces an earlier one, and {@code no-ssl} takes {@code ssl} back. */
+    /** Parses a line's options. A later option replaces an earlier one, and {@code no-ssl} takes {@code ssl} back. */
     static LineOptions of(Stream<String> written, Pattern flags, Pattern withValue) {
         Map<String, String> values = new TreeMap<>();
         for (Iterator<String> words = written.iterator(); words.hasNext(); ) {
@@ -35,7 +35,7 @@ record LineOptions(Map<String, String> values, Optional<String> unknown) {
         return values.containsKey(name);
     }
 
-    /** Empty: it is not there. */
+    /** Returns an option's value; empty text if the option is missing. */
     String get(String name) {
         return values.getOrDefault(name, "");
     }

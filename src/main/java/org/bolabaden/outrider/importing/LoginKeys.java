@@ -5,7 +5,10 @@ import java.util.List;
 import org.bolabaden.outrider.traefik.model.KeyTree;
 import org.bolabaden.outrider.traefik.model.Middleware;
 
-/** Says Traefik's address lists and logins by keys of services.yaml. Each method returns false if the key cannot say the middleware. */
+/**
+ * Converts Traefik's address lists and logins into keys of services.yaml. Each method returns false if the key cannot
+ * express the middleware.
+ */
 record LoginKeys(TraefikSetUp setUp, ServiceDraft draft) {
     boolean allow(String name, UnreadKeys keys) {
         List<String> ranges = keys.take("sourceRange").texts();
@@ -24,7 +27,7 @@ record LoginKeys(TraefikSetUp setUp, ServiceDraft draft) {
         }
         String file = keys.take("usersFile").text();
         if (keys.take("users").exists() || file.isEmpty()) {
-            // Two lists of users must not end in one file.
+            // Two middlewares whose names give the same file name must not share one file of users.
             boolean namesake = setUp.config.http().middlewares().values().stream()
                     .anyMatch(other -> !other.equals(one) && fileName(other).equals(fileName(one)));
             draft.login(namesake ? name + "-" + Integer.toHexString(one.name().hashCode()) : name);
@@ -38,7 +41,10 @@ record LoginKeys(TraefikSetUp setUp, ServiceDraft draft) {
         return middleware.name().replaceFirst("@(file|docker)$", "").replaceAll("[^A-Za-z0-9_-]", "-");
     }
 
-    /** Both edges ask the server before they change a request. */
+    /**
+     * Converts a forwardAuth middleware. Both proxies ask the login server before they change a request, so an earlier
+     * change closes the service.
+     */
     boolean ask(String name, UnreadKeys keys) {
         boolean changed = draft.keys.has("strip_path")
                 || !new KeyTree(draft.keys)

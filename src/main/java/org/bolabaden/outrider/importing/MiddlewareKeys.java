@@ -11,9 +11,12 @@ import org.bolabaden.outrider.registry.yaml.DurationText;
 import org.bolabaden.outrider.traefik.model.KeyTree;
 import org.bolabaden.outrider.traefik.model.Middleware;
 
-/** Says Traefik's middlewares by keys of services.yaml. One that has no such keys closes the service, unless it keeps no visitor out. */
+/**
+ * Converts Traefik's middlewares into keys of services.yaml. A middleware without such keys closes the service, unless
+ * it keeps no visitor out.
+ */
 final class MiddlewareKeys {
-    // Without these a visitor gets no request through that he did not get through before.
+    // These types can be dropped: without them no request gets through that was refused before.
     private static final Set<String> HARMLESS = Set.of("errors", "contenttype", "grpcweb", "circuitbreaker");
     // The keys that refuse or redirect, in the order in which both edges apply them.
     private static final List<String> GATES =
@@ -29,14 +32,14 @@ final class MiddlewareKeys {
         this.draft = draft;
     }
 
-    /** Returns true if it redirects plain HTTP to port 443, and lets HTTPS pass. */
+    /** Returns true if the middleware redirects plain HTTP to port 443, and lets HTTPS pass. */
     static boolean sendsToHttps(Middleware middleware) {
         return middleware.type().equals("redirectscheme")
                 && middleware.settings().at("scheme").text().equals("https")
                 && middleware.settings().at("port").text().matches("|443");
     }
 
-    /** Says these, which a request passes in this order. */
+    /** Converts the middlewares, given in the order in which a request passes them. */
     void say(List<Middleware> middlewares) {
         for (Middleware one : middlewares.stream().distinct().toList()) {
             UnreadKeys keys = new UnreadKeys(one.settings());
@@ -78,7 +81,7 @@ final class MiddlewareKeys {
         return !draft.isTcp()
                 && switch (one.type()) {
                     case "retry" -> {
-                        // Both edges try again for each service.
+                        // Both proxies retry for every service, so the middleware needs no key.
                         keys.harmless("attempts initialInterval");
                         keys.dropped(
                                         "timeout status maxRequestBodyBytes disableRetryOnNetworkError retryNonIdempotentMethod")
@@ -107,7 +110,10 @@ final class MiddlewareKeys {
                 };
     }
 
-    /** Ours lets all requests of a period come at once: so the period is as long as the burst needs. */
+    /**
+     * Converts a rate limit. Outrider's limit lets all requests of a period come at once, so the period is made as long
+     * as the burst needs.
+     */
     private boolean limit(UnreadKeys keys) {
         long average = keys.take("average").node().asInt();
         KeyTree period = keys.take("period");
@@ -126,7 +132,7 @@ final class MiddlewareKeys {
         return average <= 0 || seconds > 0;
     }
 
-    /** The limit is rounded down, so that no larger body gets through. */
+    /** Converts a limit on the body's size. It is rounded down, so that no larger body gets through. */
     private boolean bound(String name, UnreadKeys keys) {
         long bytes = keys.take("maxRequestBodyBytes").node().asLong();
         keys.harmless("memRequestBodyBytes memResponseBodyBytes");
@@ -140,7 +146,10 @@ final class MiddlewareKeys {
         return bytes == 0 || bytes >= 1_000;
     }
 
-    /** Traefik strips the first prefix that fits, and Outrider the longest. */
+    /**
+     * Converts stripPrefix if the result is the same: Traefik strips the first prefix that fits, and Outrider the
+     * longest.
+     */
     private boolean strip(UnreadKeys keys) {
         keys.harmless("forceSlash");
         List<String> prefixes = keys.take("prefixes").texts().stream()

@@ -5,13 +5,16 @@ import java.util.List;
 import org.bolabaden.outrider.importing.ProxySection.Line;
 
 /**
- * A host and a path of services.yaml with the fate of their requests.
+ * A host and a path of services.yaml, with HAProxy's treatment of their requests.
  *
- * @param meant the fate of the requests that its tests mean
+ * @param meant the treatment of the requests that the ACLs for this place mean
  * @param fate a copy of that, which gathers the notes on all other requests that fall to this service
  */
 record PlacedService(String host, String path, RequestFate meant, RequestFate fate) {
-    /** Whether that closer place needs no service of its own. */
+    /**
+     * Returns true if this service can also serve that more specific host or path, which then needs no service of its
+     * own.
+     */
     boolean standsFor(PlacedService closer) {
         // A host with a route of its own keeps its name, even for the same backend: checks and certificates go by that.
         boolean ownRoute = closer.meant.isServed()
@@ -38,7 +41,10 @@ record PlacedService(String host, String path, RequestFate meant, RequestFate fa
         }
     }
 
-    /** A place whose requests no server got needs a service all the same, or they would fall to the wider one. */
+    /**
+     * Makes this place a service that refuses all clients. No server got its requests, and without a service they would
+     * fall to the wider one.
+     */
     void refuseInside(PlacedService wider) {
         ServiceDraft draft = fate.draft();
         draft.backends.addAll(wider.fate.draft().backends);
@@ -47,7 +53,7 @@ record PlacedService(String host, String path, RequestFate meant, RequestFate fa
         draft.notes.add("allow lets no client in, so that these requests do not fall to a wider service");
     }
 
-    /** The service, for one host and path or several with the same fate. */
+    /** Returns the draft of the service, for one host and path or for several that are treated alike. */
     ServiceDraft draft(String file, HaproxyDoor door, RuleHosts reach) {
         ProxySection frontend = door.frontend().section();
         String name = fate.isServed() ? fate.backend() : frontend.name();

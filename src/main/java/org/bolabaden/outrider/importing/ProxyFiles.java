@@ -18,9 +18,9 @@ import org.bolabaden.outrider.traefik.model.KeyTree;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Tells the proxies' files from others by what is in them, and reads them.
+ * Tells the proxies' files from others by their content, and reads them.
  *
- * @param found what HAProxy's files have
+ * @param found the findings in HAProxy's files
  * @param statics Traefik's static files
  * @param dynamics Traefik's dynamic files
  * @param others files of neither proxy
@@ -35,9 +35,9 @@ record ProxyFiles(List<Finding> found, List<KeyTree> statics, List<TraefikSource
     private static final Pattern YAML = Pattern.compile("(?m)^(\\{\\s*)?[\"']?" + SECTIONS + "[\"']?:");
 
     /**
-     * Reads them.
+     * Sorts and reads the files.
      *
-     * @throws ConfigurationException when one of Traefik's cannot be read
+     * @throws ConfigurationException when a file of Traefik's cannot be read
      */
     static ProxyFiles read(List<SourceFile> files) throws ConfigurationException {
         ProxyFiles read = new ProxyFiles(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -60,7 +60,7 @@ record ProxyFiles(List<Finding> found, List<KeyTree> statics, List<TraefikSource
         return read;
     }
 
-    /** A static file may name itself as the dynamic one. */
+    /** Adds a file of Traefik's. A static file may name itself as the dynamic one, and then counts as both. */
     private void add(String name, KeyTree tree) {
         if (tree.node() instanceof ObjectNode all
                 && (tree.at("entryPoints").exists() || tree.at("providers").exists())) {
@@ -76,7 +76,7 @@ record ProxyFiles(List<Finding> found, List<KeyTree> statics, List<TraefikSource
         }
     }
 
-    /** YAML may be indented as a whole. */
+    /** Removes comments and the common indentation, since a YAML file may be indented as a whole. */
     private static String unindented(String text) {
         return text.lines()
                 .filter(line -> !line.isBlank()
@@ -111,7 +111,10 @@ record ProxyFiles(List<Finding> found, List<KeyTree> statics, List<TraefikSource
         }
     }
 
-    /** Our own reader tells mistakes with their place. It also refuses values of several lines, which Traefik takes. */
+    /**
+     * Parses YAML. Outrider's own reader reports mistakes with their place. It refuses multi-line values, which Traefik
+     * accepts, so a second parser builds the tree.
+     */
     private static Optional<KeyTree> yaml(SourceFile file, Problems problems) {
         Problems own = new Problems();
         try {

@@ -12,14 +12,14 @@ import org.bolabaden.outrider.haproxy.UserSections;
 /**
  * A section of a haproxy.cfg.
  *
- * @param lines those of its {@code defaults} first
+ * @param lines its lines, preceded by those of its {@code defaults}
  */
 record ProxySection(String kind, String name, int number, List<Line> lines) {
     private static final Pattern HAS_DEFAULTS = Pattern.compile("frontend|backend|listen");
     private static final Pattern TWO_WORDS = Pattern.compile("no|option|timeout|stats|stick|(http|tcp)-.*");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(x\\p{XDigit}{2}|t)");
 
-    /** One line, without quotes and comment. */
+    /** One line of a haproxy.cfg as words, without quotes and comment. */
     record Line(int number, List<String> words) {
         String word(int at) {
             return at >= 0 && at < words.size() ? words.get(at) : "";
@@ -29,12 +29,12 @@ record ProxySection(String kind, String name, int number, List<Line> lines) {
             return String.join(" ", words);
         }
 
-        /** The word behind that one; empty: it is not there. */
+        /** Returns the word that follows that one in the line; empty if there is none. */
         String after(String word) {
             return words.contains(word) ? word(words.indexOf(word) + 1) : "";
         }
 
-        /** From {@code if} or {@code unless} on; none: it always holds. */
+        /** Returns the line's words from {@code if} or {@code unless} on; none if it has no condition. */
         List<String> condition() {
             return words.subList(action().words.size(), words.size());
         }
@@ -48,7 +48,7 @@ record ProxySection(String kind, String name, int number, List<Line> lines) {
                             .toList());
         }
 
-        /** Without its values, which may be secrets. */
+        /** Names the line without its values, which may be secrets. */
         @Override
         public String toString() {
             return "line " + number + " (" + word(0)
@@ -56,7 +56,10 @@ record ProxySection(String kind, String name, int number, List<Line> lines) {
         }
     }
 
-    /** Reads a file. Unless it is the first, the defaults of an earlier one hold until it has its own. */
+    /**
+     * Splits a file into sections. Unless it is the first file, the defaults of an earlier file hold until it has its
+     * own.
+     */
     static List<ProxySection> of(String text, boolean first) {
         List<ProxySection> sections = new ArrayList<>(List.of(new ProxySection("global", "", 1, new ArrayList<>())));
         Map<String, List<Line>> defaults = new HashMap<>(first ? Map.of("", List.of()) : Map.of());
@@ -72,7 +75,10 @@ record ProxySection(String kind, String name, int number, List<Line> lines) {
         return sections;
     }
 
-    /** Line breaks stay, for checks. Other escaped bytes become a variable, which no reader takes for a fixed value. */
+    /**
+     * Splits a line into words. Escaped line breaks are kept, for checks. Other escaped bytes become a variable, which
+     * no reader takes for a fixed value.
+     */
     private static List<String> words(String written) {
         return ConfigurationWords.of(ESCAPED.matcher(written)
                 .replaceAll("\\$")
@@ -90,7 +96,7 @@ record ProxySection(String kind, String name, int number, List<Line> lines) {
             lines.addAll(defaults.getOrDefault(head.after("from"), List.of(unseen)));
         }
         if (proxy && head.words.size() > 2 && !head.word(2).equals("from")) {
-            // Before HAProxy 1.6 the address stood in the head.
+            // Before HAProxy 1.6 the address to bind stood in the section's first line.
             lines.add(new Line(head.number, List.of("bind", head.word(2))));
         }
         if (kind.equals("defaults")) {

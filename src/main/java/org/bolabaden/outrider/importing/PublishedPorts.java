@@ -9,9 +9,9 @@ import org.bolabaden.outrider.importing.Finding.ByPort;
 import org.bolabaden.outrider.importing.Finding.LeftOut;
 
 /**
- * How other nodes reach a container. Pure.
+ * Finds the ports at which other nodes reach a container. Pure.
  *
- * @param node on which the container runs
+ * @param node the node on which the container runs
  */
 record PublishedPorts(Container container, String node) {
     private static final Set<String> EDGES =
@@ -30,7 +30,10 @@ record PublishedPorts(Container container, String node) {
         return container.name() + " (" + container.place() + ")";
     }
 
-    /** Where the application listens inside: as its label says, else at its lowest port, which Traefik takes then. */
+    /**
+     * Returns the port at which the application listens inside the container: that of its label, or else its lowest
+     * port, as Traefik does.
+     */
     int inside(String label) throws UnreachableException {
         if (label.matches("[0-9]{1,5}")) {
             return Integer.parseInt(label);
@@ -46,7 +49,7 @@ record PublishedPorts(Container container, String node) {
                         () -> new UnreachableException("nothing says at which port it listens, nor is one published"));
     }
 
-    /** The node and the port that it publishes for that one. */
+    /** Returns the node and the published port for a port inside the container. */
     String reached(int inside) throws UnreachableException {
         if (container.onHost()) {
             return node + ":" + inside;

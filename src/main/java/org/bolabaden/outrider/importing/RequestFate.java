@@ -9,12 +9,16 @@ import org.bolabaden.outrider.importing.ProxySection.Line;
 /**
  * What a haproxy.cfg does with a sample request, in the keys of services.yaml. Pure.
  *
- * @param line that decides; empty: no rule takes the request
- * @param backend whose servers get it; empty: none does
- * @param draft not to be changed, since many samples share a fate
+ * @param line the line that decides; empty if no rule takes the request
+ * @param backend the backend whose servers get the request; empty if none does
+ * @param draft must not be changed, since many samples share a fate
  */
 record RequestFate(Optional<Line> line, String backend, boolean toHttps, ServiceDraft draft) {
-    /** @param backends the backend of each name, if the file has it and it is not disabled */
+    /**
+     * Converts the rules that a sample request has passed.
+     *
+     * @param backends gives the backend of each name, if the file has it and it is not disabled
+     */
     static RequestFate of(RequestWalk walk, HaproxyDoor door, Function<String, Optional<HaproxyProxy>> backends) {
         ServiceDraft draft = ServiceDraft.part();
         Optional<Line> line = walk.end().map(HaproxyRule::line);
@@ -47,7 +51,7 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
                             default -> " has HAProxy answer these requests itself";
                         })
                 .ifPresent(draft.notes::add);
-        // Some of these requests may have taken another way first.
+        // The rules before the last one are noted too, since some of these requests may have taken another way.
         walk.steps().stream()
                 .filter(rule -> rule.action() != Action.REFUSE
                         && rule.action() != Action.HEADER
@@ -59,12 +63,15 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
         return !backend.isEmpty();
     }
 
-    /** Whether one service can stand for both. */
+    /** Returns true if one service can stand for both treatments. */
     boolean isLike(RequestFate other) {
         return isServed() ? backend.equals(other.backend) && draft.servesLike(other.draft) : !other.isServed();
     }
 
-    /** The fate of a request that may also come without TLS: our edges treat both alike, or send the plain one to HTTPS. */
+    /**
+     * Combines the fate of a request over TLS with that of the same request without. Outrider's edges treat both alike,
+     * or redirect the plain one to HTTPS.
+     */
     RequestFate beside(RequestFate plain) {
         RequestFate both = (isServed() || !plain.isServed() ? this : plain).copy();
         if (isServed() && isLike(plain)) {
@@ -87,7 +94,7 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
         return new RequestFate(line, backend, toHttps, own);
     }
 
-    /** For a comment. */
+    /** Describes what happened to these requests, for a comment in services.yaml. */
     String told() {
         if (isServed()) {
             return line.orElseThrow() + " sent such requests to " + backend
@@ -96,7 +103,7 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
         return draft.notes.isEmpty() ? "no rule took such requests" : String.join("; ", draft.notes);
     }
 
-    /** Whether a visitor could get something from that fate's service that this one keeps from him. */
+    /** Returns true if a visitor could get something from the other fate's service that this fate refuses. */
     boolean isStricterThan(RequestFate other) {
         Stream<String> guards = backend.equals(other.backend)
                 ? Stream.of("allow", "basic_auth", "request_headers")

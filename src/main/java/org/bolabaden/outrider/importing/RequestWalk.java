@@ -16,10 +16,14 @@ import org.bolabaden.outrider.importing.HaproxyRule.Stage;
  * The way of one sample request through the rules of a haproxy.cfg, in HAProxy's order. Pure.
  *
  * @param steps the rules that may act on it, each with what its condition still asks of the visitor
- * @param end the rule that surely answers it or chooses its backend; empty: there is none, and HAProxy answers 503
+ * @param end the rule that surely answers it or chooses its backend; empty if there is none, and HAProxy answers 503
  */
 record RequestWalk(List<HaproxyRule> steps, Optional<HaproxyRule> end) {
-    /** @param backends the rules of each backend; none for a listen section's own, which have run already */
+    /**
+     * Walks a sample request through the frontend's rules and then its backend's.
+     *
+     * @param backends gives the rules of each backend; none for a listen section's own, which have run already
+     */
     static RequestWalk of(
             SampleRequest request, List<HaproxyRule> frontend, Function<String, List<HaproxyRule>> backends) {
         RequestWalk front = through(HaproxyRule.given(frontend, request));
@@ -58,7 +62,8 @@ record RequestWalk(List<HaproxyRule> steps, Optional<HaproxyRule> end) {
                 return new RequestWalk(steps, Optional.of(rule));
             } else if (rule.action() == Action.USE_BACKEND
                     && AllowedAddresses.of(rule.condition().negated()).isPresent()) {
-                // A route for some addresses is taken too: the service gets them as its allow.
+                // A use_backend that holds only for some addresses counts too: these addresses become the service's
+                // allow.
                 route = Optional.of(rule);
                 stillRuns.put(Stage.ROUTE, Truth.FALSE);
             } else {
@@ -72,7 +77,7 @@ record RequestWalk(List<HaproxyRule> steps, Optional<HaproxyRule> end) {
         return steps.stream().filter(rule -> response == (rule.stage().compareTo(Stage.RESPONSE) >= 0));
     }
 
-    /** The name of the backend that gets it. */
+    /** The name of the backend that gets the request. */
     Optional<String> backend() {
         return end.filter(rule -> rule.action() == Action.USE_BACKEND)
                 .map(rule -> rule.line().word(1));

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.importing.ProxySection.Line;
 /** The rules of a haproxy.cfg that change a request's path or host, and so what later conditions see. Pure. */
 final class Rewrites {
     private static final String PREFIX = "(?<prefix>(?:/[A-Za-z0-9_-]+){1,9})";
-    // Without quotes the backslash of \1 is gone.
+    // The backslash of \1 is optional in these patterns, since an unquoted word loses it.
     private static final List<Pattern> STRIPS = Stream.of(
                     "replace-path \\^?" + PREFIX + "(?:/|/\\?|\\[/]\\?)\\(\\.\\*\\)\\$? /\\\\?1",
                     "replace-path \\^?" + PREFIX + "(?:\\(/\\)\\?|\\(/\\|\\$\\))\\(\\.\\*\\)\\$? /\\\\?2",
@@ -24,7 +24,7 @@ final class Rewrites {
 
     private Rewrites() {}
 
-    /** The beginning of a path that the line takes away; empty: it does something else. */
+    /** Returns the prefix that the line strips from a path; empty if it does something else. */
     static Optional<String> stripped(Line line) {
         return STRIPS.stream()
                 .map(form -> form.matcher(line.action().text()))
@@ -33,7 +33,10 @@ final class Rewrites {
                 .findFirst();
     }
 
-    /** A rewrite is understood only in a backend, and behind its last test of a host or path. Any other is unknown. */
+    /**
+     * Marks the rewrites that are understood: those in a backend, after its last test of a host or path. Any other
+     * counts as unknown.
+     */
     static List<HaproxyRule> checked(List<HaproxyRule> rules, ProxySection section) {
         Deque<HaproxyRule> checked = new ArrayDeque<>();
         boolean testedLater = section.isFrontend();
@@ -52,7 +55,10 @@ final class Rewrites {
         return List.copyOf(checked);
     }
 
-    /** An expression without an anchor also matches in the middle of other paths. */
+    /**
+     * Returns the rules for a prefix that is stripped. An expression without an anchor also matches in the middle of
+     * other paths, which counts as unknown.
+     */
     private static List<HaproxyRule> strip(HaproxyRule rule, String prefix) {
         String expression = rule.line().word(2);
         boolean needsSlash = expression.contains(prefix + "/") && !expression.contains(prefix + "/?");

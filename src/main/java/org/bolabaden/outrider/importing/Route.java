@@ -8,10 +8,11 @@ import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
- * A router of the original, and what becomes of it. A router that is left out still matters: another service gets its requests.
+ * A router of the imported Traefik, and what becomes of it. A router that is left out still matters: another service
+ * gets its requests.
  *
- * @param rule what it may take, also if its text cannot be read
- * @param draft its service, also if that is left out
+ * @param rule the requests that it may take, even if its text cannot be read
+ * @param draft its service, even if that is left out
  * @param leftOut why services.yaml does not get the draft
  */
 record Route(Router router, Rule rule, List<TraefikEntrance> entrances, ServiceDraft draft, Optional<String> leftOut) {
@@ -31,7 +32,7 @@ record Route(Router router, Rule rule, List<TraefikEntrance> entrances, ServiceD
         return router.protocol() == Protocol.TCP;
     }
 
-    /** A TCP router for every name comes last. */
+    /** Returns the router's priority. A TCP router for every name comes last unless it sets one. */
     long priority() {
         boolean set = router.definition().at("priority").node().asLong() != 0;
         if (isTcp() && !set && router.ruleText().strip().equals("HostSNI(`*`)")) {
@@ -47,7 +48,10 @@ record Route(Router router, Rule rule, List<TraefikEntrance> entrances, ServiceD
                 : "the router " + own + " of " + draft.from();
     }
 
-    /** Returns true if it refuses a request that the other route's service would serve, or overwrites a header for the same server. */
+    /**
+     * Returns true if this router refuses a request that the other route's service would serve, or overwrites a header
+     * for the same server.
+     */
     boolean asksMoreThan(Route other) {
         return draft.isClosed()
                 || Stream.concat(GUARDS.stream(), Stream.of("/request_headers").filter(key -> sharesServers(other)))
@@ -55,7 +59,7 @@ record Route(Router router, Rule rule, List<TraefikEntrance> entrances, ServiceD
                                 && !draft.keys.at(key).equals(other.draft.keys.at(key)));
     }
 
-    /** Returns true if both lead to the same servers. */
+    /** Returns true if both routers lead to the same servers. */
     boolean sharesServers(Route other) {
         return !draft.backends.isEmpty() && draft.backends.equals(other.draft.backends);
     }

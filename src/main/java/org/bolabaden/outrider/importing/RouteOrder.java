@@ -11,9 +11,10 @@ import org.bolabaden.outrider.registry.HostPattern;
 import org.bolabaden.outrider.traefik.model.Rule.Answer;
 
 /**
- * Compares who gets a request before and after the import. Traefik asks its routers by priority; Outrider takes the closest host and
- * the longest path, by whole segments, and lacks the routers that were left out. Where a service would get a request that another
- * router refused, or that no router took, the service is closed. Any other difference is a comment.
+ * Compares which router or service gets a request before and after the import. Traefik asks its routers by priority;
+ * Outrider takes the closest host and the longest path, by whole segments, and lacks the routers that were left out.
+ * Where a service would get a request that another router refused, or that no router took, the service is closed. Any
+ * other difference is a comment.
  */
 final class RouteOrder {
     private record Claim(Route route, HostPattern host, String path) {}
@@ -21,14 +22,14 @@ final class RouteOrder {
     private static final Comparator<Claim> CLOSEST_FIRST =
             Comparator.comparing(Claim::host, HostPattern.CLOSEST_FIRST).thenComparing(claim -> -claim.path.length());
 
-    /** Applied at the end, so that one closed service does not close the next. */
+    /** The changes to the drafts. They are applied at the end, so that one closed service does not close the next. */
     private final List<Runnable> remarks = new ArrayList<>();
 
-    private final Set<List<Object>> told = new HashSet<>();
+    private final Set<List<Object>> remarked = new HashSet<>();
 
     private RouteOrder() {}
 
-    /** Closes and comments the drafts of these routes. */
+    /** Closes the drafts of these routes, or adds comments to them, where the import sends a request elsewhere. */
     static void compare(List<Route> routes) {
         RouteOrder order = new RouteOrder();
         List<Route> byPriority = routes.stream()
@@ -63,7 +64,7 @@ final class RouteOrder {
                 .filter(claim -> !claim.route.isTcp() && (path + "/").startsWith(claim.path + "/"))
                 .map(Claim::route)
                 .findFirst();
-        // Each tcp service gets a port of its own.
+        // Every tcp service counts as serving, since each gets a port of its own.
         Stream.concat(ours.stream(), claims.stream().map(Claim::route).filter(Route::isTcp))
                 .forEach(service -> served(service, near, host, path));
         for (Route route : near) {
@@ -170,7 +171,7 @@ final class RouteOrder {
     }
 
     private void once(Route route, Object about, Runnable remark) {
-        if (told.add(List.of(route.draft(), about))) {
+        if (remarked.add(List.of(route.draft(), about))) {
             remarks.add(remark);
         }
     }

@@ -18,7 +18,8 @@ final class RouterReader {
     static final String NO_RULE =
             "its labels have no rule, so that Traefik's defaultRule names it" + ContainerLabels.DISCOVERY;
 
-    // The route has the rule and the priority, the entrance the entry points, and the chain resolver the others.
+    // These keys are handled elsewhere: rule and priority by the route, the entry points by the entrance, and the
+    // others by the chain resolver.
     private static final String ELSEWHERE = "rule ruleSyntax priority entryPoints service middlewares parentRefs";
 
     private final TraefikSetUp setUp;
@@ -78,7 +79,7 @@ final class RouterReader {
                 router, entrances.isEmpty() ? "" : entrances.getFirst().entryPoint());
     }
 
-    /** Fills the draft, and returns why it has no backend. */
+    /** Fills the draft, and returns why it has no backend; empty if it has one. */
     private Optional<String> convert() {
         keys.harmless(ELSEWHERE + " observability tls.domains");
         keys.dropped("respondingTimeouts").forEach(draft::lacks);
@@ -131,7 +132,7 @@ final class RouterReader {
             return;
         }
         if (first.limit().isEmpty() && !first.tls() && setUp.hasHttps()) {
-            // Port 80 may have been for the home network, and port 443 for everybody or behind a login.
+            // Port 80 may have been for the home network, and port 443 for the public or behind a login.
             draft.close("Traefik served it by plain HTTP alone, and Outrider would serve it by HTTPS");
         }
         if (first.limit().isEmpty()) {

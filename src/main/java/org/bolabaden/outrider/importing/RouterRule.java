@@ -15,7 +15,7 @@ import org.bolabaden.outrider.traefik.model.RuleException;
  *
  * @param reach its hosts and paths; a placeholder if it has a fault
  * @param taken every request that the router may take, however little of its rule can be read
- * @param fault why services.yaml cannot say the rule
+ * @param fault why services.yaml cannot express the rule
  */
 record RouterRule(RuleHosts reach, Rule taken, Optional<String> fault) {
     private static final RuleHosts NOWHERE = new RuleHosts(List.of("*"), List.of());

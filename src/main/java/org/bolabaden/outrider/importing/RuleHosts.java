@@ -6,10 +6,10 @@ import org.bolabaden.outrider.registry.HostPattern;
 import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
- * The hosts and paths that a router's rule is for, for who writes them down.
+ * The hosts and paths of a router's rule, in the form in which services.yaml has them.
  *
- * @param hosts names and patterns, at least one; a star: all
- * @param paths each with all below it; none: all
+ * @param hosts names and patterns, at least one; a star for all hosts
+ * @param paths each path with everything below it; none for all paths
  */
 public record RuleHosts(List<String> hosts, List<String> paths) {
     private static final String EVERY = "*";
@@ -20,7 +20,7 @@ public record RuleHosts(List<String> hosts, List<String> paths) {
     /**
      * Reads a rule, in the syntax of Traefik 2 or 3. Pure.
      *
-     * @throws IllegalArgumentException when it asks for more than hosts and paths; the message says why
+     * @throws IllegalArgumentException when the rule asks for more than hosts and paths; the message says why
      */
     public static RuleHosts of(String text) {
         List<Place> places = places(Rule.asWritten(text)).stream().distinct().toList();

@@ -8,17 +8,21 @@ import org.bolabaden.outrider.importing.Acl.Truth;
 import org.bolabaden.outrider.importing.ProxySection.Line;
 
 /**
- * Says by keys of services.yaml what the rules of a haproxy.cfg do to a request. A rule without such a key closes the service. Pure.
+ * Converts the effects of haproxy.cfg's rules on a request into keys of services.yaml. A rule without such a key closes
+ * the service. Pure.
  *
- * @param door by which the request came in
+ * @param door the port at which the request came in
  */
 record RuleKeys(HaproxyDoor door, ServiceDraft draft) {
-    /** Holds the prefix while requests are compared; {@link PlacedService} makes {@code strip_path} of it. */
+    /**
+     * A temporary key that holds a stripped prefix while requests are compared. {@link PlacedService} turns it into
+     * {@code strip_path}.
+     */
     static final String STRIPPED = "stripped";
 
     void say(HaproxyRule rule) {
         boolean always = rule.condition().equals(Truth.TRUE);
-        boolean said =
+        boolean converted =
                 switch (rule.action()) {
                     case REFUSE -> allow(rule.condition());
                     case LOGIN -> login(rule.condition());
@@ -26,12 +30,12 @@ record RuleKeys(HaproxyDoor door, ServiceDraft draft) {
                     case STRIP -> always && strip(rule.line());
                     case ALLOW, TO_HTTPS, ANSWER, USE_BACKEND, UNKNOWN -> false;
                 };
-        if (!said) {
+        if (!converted) {
             draft.close(rule.line().toString());
         }
     }
 
-    /** The rule that chose the backend. */
+    /** Converts the rule that chose the backend. If it holds only for some addresses, these become {@code allow}. */
     void route(HaproxyRule rule) {
         if (!rule.condition().equals(Truth.TRUE)) {
             allow(rule.condition().negated());
@@ -73,7 +77,8 @@ record RuleKeys(HaproxyDoor door, ServiceDraft draft) {
         if (request && isSetByOurEdges(name + ": " + value)) {
             return true;
         }
-        // Our edges append the visitor's address to what is left of this header.
+        // Outrider's edges append the visitor's address to X-Forwarded-For, so setting it to that address equals
+        // removing it.
         boolean replacesChain = request && (name + ": " + value).matches("(?i:X-Forwarded-For): %(\\[src]|ci)");
         if (!replacesChain && value.replace("%%", "").matches("(?s).*[%$].*")) {
             return false;
@@ -82,11 +87,11 @@ record RuleKeys(HaproxyDoor door, ServiceDraft draft) {
         if (line.word(1).equals("add-header")) {
             draft.notes.add(line + " added to " + name + ", and " + key + " replaces it");
         }
-        // A header that is no longer set could be sent by the visitor.
+        // A request header that is not converted closes the service, because the visitor could send it.
         return !request || draft.keys.path(key).has(name);
     }
 
-    /** The last rule for a header counts, however it spells the name. */
+    /** Removes an earlier value of a header, in any case of its name, since the last rule for a header counts. */
     private void forget(String key, String name) {
         if (draft.keys.get(key) instanceof ObjectNode headers) {
             headers.properties().removeIf(header -> header.getKey().equalsIgnoreCase(name));

@@ -39,7 +39,11 @@ final class RuleReader {
         this.acls = new AclReader(section);
     }
 
-    /** @param http whether the frontend speaks HTTP; otherwise rules for HTTP stay unread */
+    /**
+     * Takes the rules from a section's lines.
+     *
+     * @param http whether the frontend speaks HTTP; otherwise rules for HTTP stay unread
+     */
     static List<HaproxyRule> take(ProxySection section, UnreadLines lines, boolean http) {
         RuleReader reader = new RuleReader(section, lines);
         reader.add("tcp-request connection .*", Stage.CONNECTION, Knowledge.ADDRESS);
@@ -52,7 +56,7 @@ final class RuleReader {
             reader.add("http-response .*", Stage.RESPONSE, Knowledge.RESPONSE);
             reader.add("http-after-response .*", Stage.AFTER_RESPONSE, Knowledge.RESPONSE);
         } else {
-            // HAProxy ignores these without HTTP, and many a file has them in its defaults.
+            // HAProxy ignores stats lines in TCP mode, and many files have them in their defaults.
             lines.take("stats (enable|uri \\S+)");
         }
         reader.routes(http ? Knowledge.HTTP : Knowledge.TCP);
@@ -89,14 +93,17 @@ final class RuleReader {
         Optional<Line> uri = lines.takeLast("stats uri \\S+");
         uri.ifPresent(line -> page(line, Stage.STATS, line.word(2)));
         lines.take("stats enable");
-        // Any line of stats switches the page on.
+        // Any stats line switches HAProxy's statistics page on, at its default address.
         section.all("stats").stream()
                 .filter(_ -> uri.isEmpty())
                 .findFirst()
                 .ifPresent(line -> page(line, Stage.STATS, "/haproxy?stats"));
     }
 
-    /** The statistics take every address that begins with theirs. A page with a query takes only some requests for its path. */
+    /**
+     * Adds a rule for a page that HAProxy serves itself. The statistics take every address that begins with theirs. A
+     * page with a query takes only some requests for its path.
+     */
     private void page(Line line, Stage stage, String uri) {
         boolean query = uri.contains("?");
         String test = query || stage == Stage.MONITOR ? "path" : "path_beg";

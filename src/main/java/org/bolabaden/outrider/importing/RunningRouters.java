@@ -20,18 +20,18 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  * routers and middlewares of its other providers.
  */
 public record RunningRouters(TraefikConfig config) {
-    /** No Traefik was asked. */
+    /** The value for an import in which no Traefik was asked. */
     public static final RunningRouters NONE = new RunningRouters(TraefikConfig.EMPTY);
 
     private static final String PROJECT = "com.docker.compose.project";
     private static final String SERVICE = "com.docker.compose.service";
 
-    /** Asks its API for lists, all pages. */
+    /** Fetches all pages of a list from Traefik's API. */
     public interface Lists {
         List<JsonNode> list(String path) throws IOException;
     }
 
-    /** Reads them. */
+    /** Reads the entry points, routers, services and middlewares from Traefik's API. */
     public static RunningRouters read(Lists api) throws IOException {
         return new RunningRouters(
                 ApiAdapter.read(api.list("entrypoints"), lists(api, "http"), lists(api, "tcp"), Optional.empty()));
@@ -58,9 +58,9 @@ public record RunningRouters(TraefikConfig config) {
     }
 
     /**
-     * What Traefik has beside its own routers and Outrider's.
+     * Returns Traefik's configuration as a source for the import, without its internal routers and Outrider's.
      *
-     * @param read the full names of the routers that files and labels have told of already
+     * @param read the full names of the routers that files and labels have already given, which are left out too
      */
     TraefikSource source(Set<String> read) {
         Map<String, String> unreachable = new HashMap<>();
@@ -97,7 +97,10 @@ public record RunningRouters(TraefikConfig config) {
         return new TraefikConfig.Routing(routers, routing.services(), routing.middlewares());
     }
 
-    /** Names without a dot and Docker's own networks mean something on Traefik's host alone. */
+    /**
+     * Returns true if other nodes can reach the server. Names without a dot and Docker's own networks work only on
+     * Traefik's host.
+     */
     static boolean isReached(String server) {
         return server.matches(
                 "(\\w+://)?(?!127\\.|172\\.(1[6-9]|2[0-9]|3[01])\\.)[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)+(:[0-9]{1,5})?/*");

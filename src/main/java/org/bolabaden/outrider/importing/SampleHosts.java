@@ -35,7 +35,7 @@ final class SampleHosts {
         return hosts;
     }
 
-    /** That host and the patterns that may take it, the closest first. */
+    /** Returns that host and the patterns that may take it, the closest first. */
     static Stream<String> wider(String host) {
         return Stream.of(host, host.replaceFirst("^[^.]*", EVERY), EVERY).distinct();
     }

@@ -47,7 +47,7 @@ final class SamplePaths {
         return paths;
     }
 
-    /** That path of services.yaml and all that take it, the closest first. */
+    /** Returns that path of services.yaml and all shorter paths that take it, the closest first. */
     static Stream<String> wider(String path) {
         return Stream.iterate(
                         Optional.of(path),
@@ -62,7 +62,10 @@ final class SamplePaths {
         return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
     }
 
-    /** A test that ignores case also takes paths in other letters, below each of the paths that it begins with. */
+    /**
+     * Returns the sample paths that a test takes besides its own. A test that ignores case also takes other spellings,
+     * below each of the paths that it begins with.
+     */
     private static Stream<String> strays(Acl.Path test, Set<String> stems) {
         String value = test.value();
         Stream<String> respelled = stems.stream()

@@ -11,23 +11,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.Weight;
 
-/** A service while it is put together of what somebody's file says. */
+/** A service for services.yaml while the import builds it from the user's files. */
 final class ServiceDraft implements Finding {
     /** An allow with this range alone lets no client in. */
     static final String NO_CLIENT = "0.0.0.0/32";
 
-    /** Its keys, but for hosts, paths and backends. */
+    /** The service's keys, except hosts, paths and backends. */
     final ObjectNode keys = JsonNodeFactory.instance.objectNode();
 
     final Set<JsonNode> backends = new LinkedHashSet<>();
-    /** What of the file it lacks. */
+    /** The comments on the original's settings that the service lacks or changes. */
     final Set<String> notes = new LinkedHashSet<>();
 
     final RuleHosts reach;
-    /** Of a tcp service; empty: it is an http service, and named after its host. */
+    /** The name of a tcp service; empty for an http service, which is named after its host. */
     final String name;
 
-    /** What its file calls its servers: those of another name are another application. */
+    /** The original's name for the service's servers. Servers under another name are another application. */
     String pool = "";
 
     private final String from;
@@ -39,7 +39,7 @@ final class ServiceDraft implements Finding {
         this.reach = reach;
     }
 
-    /** Keys, backends and notes that have no hosts yet, for other drafts to {@link #adopt}. */
+    /** Creates a partial draft with keys, backends and notes but no hosts, for other drafts to {@link #adopt}. */
     static ServiceDraft part() {
         return new ServiceDraft("", "", new RuleHosts(List.of("*"), List.of()));
     }
@@ -51,7 +51,7 @@ final class ServiceDraft implements Finding {
         closed |= part.closed;
     }
 
-    /** Whether both are the same but for their hosts, paths and notes. */
+    /** Returns true if both drafts are equal except for their hosts, paths and notes. */
     boolean servesLike(ServiceDraft other) {
         return closed == other.closed && keys.equals(other.keys) && backends.equals(other.backends);
     }
@@ -73,7 +73,7 @@ final class ServiceDraft implements Finding {
         backends.add(TextNode.valueOf(place));
     }
 
-    /** One whose share is that in its file. */
+    /** Adds a backend with the weight that it had in the original. */
     void backend(String place, int weight) {
         ObjectNode one = keys.objectNode()
                 .put(place.contains("/") ? "url" : "host", place)
@@ -89,7 +89,7 @@ final class ServiceDraft implements Finding {
         values.forEach(keys.withArrayProperty(key)::add);
     }
 
-    /** A header that may hold a secret is not printed. */
+    /** Sets a header. If its value may be a secret, only a note is added, so that the value is not printed. */
     void header(String key, String header, String value) {
         if (!value.isEmpty() && maybeSecret(header)) {
             notes.add("add " + header + " to " + key + ": its value may be a secret");
@@ -98,7 +98,7 @@ final class ServiceDraft implements Finding {
         }
     }
 
-    /** Logins that stand in the file itself are not printed. */
+    /** Sets {@code basic_auth} to a file that the user must fill, since the original's logins are not printed. */
     void login(String list) {
         String file = "secrets/" + list.replaceAll("[^A-Za-z0-9_-]", "-") + ".htpasswd";
         keys.put("basic_auth", file);
@@ -109,13 +109,13 @@ final class ServiceDraft implements Finding {
         notes.add("left out: " + what);
     }
 
-    /** Closes it for a reason that is a whole sentence. */
+    /** Closes the service to all clients, for a reason that is a whole sentence. */
     void closeBecause(String reason) {
         closed = true;
         notes.add("closed by allow, because " + reason);
     }
 
-    /** What may keep somebody out is not understood: so everybody is. */
+    /** Closes the service to all clients, because a setting that may keep some clients out is not understood. */
     void close(String what) {
         closed = true;
         notes.add("closed by allow until you have said this in its place: " + what);
@@ -132,7 +132,7 @@ final class ServiceDraft implements Finding {
                 || keys.path("https").has("options");
     }
 
-    /** All its keys, under that name. */
+    /** Returns all keys of the service as they are written under that name in services.yaml. */
     ObjectNode under(String key) {
         ObjectNode all = keys.objectNode();
         boolean named = !isTcp() && key.equals(reach.hosts().getFirst());

@@ -24,11 +24,14 @@ import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.load.RegistrySchema;
 
-/** Writes a services.yaml of what was found, or what one that is there lacks. */
+/** Writes the findings of an import as a services.yaml, or as the additions to an existing one. */
 public final class ServicesText {
     private static final int LONGEST_COMMENT = 400;
-    /** Between a backend's port, at which HAProxy cannot listen beside it, and the one for clients. */
-    private static final int APART = 10_000;
+    /**
+     * The distance between a backend's port and the port for clients, since HAProxy cannot listen at the backend's own
+     * port on the same node.
+     */
+    private static final int PORT_OFFSET = 10_000;
 
     private static final int HIGHEST_PORT = 65_535;
     private static final Pattern PLAIN = Pattern.compile("(?!(?i:true|false|null)$)[A-Za-z/][A-Za-z0-9/._@-]*");
@@ -36,7 +39,7 @@ public final class ServicesText {
     private final Registry existing;
     private final Set<String> names = new HashSet<>();
     private final Set<Integer> ports = new HashSet<>();
-    /** The service that has a host and a path, or a name at a port. */
+    /** The name of the service that has each host and path, or each server name at a port. */
     private final Map<String, String> places = new HashMap<>();
 
     private final Map<String, ServiceDraft> drafts = new TreeMap<>();
@@ -61,9 +64,9 @@ public final class ServicesText {
     }
 
     /**
-     * The text. Pure.
+     * Returns the text of services.yaml. Pure.
      *
-     * @param existing what services.yaml has already; of that, nothing is repeated
+     * @param existing the present services.yaml, whose services are not repeated
      */
     public static String of(List<Finding> findings, Registry existing) {
         ServicesText text = new ServicesText(existing);
@@ -126,9 +129,10 @@ public final class ServicesText {
     }
 
     /**
-     * A value that services.yaml refuses costs its key and closes the service. Left out whole, its requests would go to another one.
+     * Drops each key whose value services.yaml refuses, and closes the service. If the whole service were left out, its
+     * requests would go to another one.
      *
-     * @return the mistake that is left without any key: in its hosts, paths, port or backends
+     * @return the mistake that remains without any key: in the hosts, paths, port or backends
      */
     private Optional<String> dropRefusedKeys(String name, ServiceDraft draft) {
         ObjectNode wanted = draft.keys.deepCopy();
@@ -145,7 +149,10 @@ public final class ServicesText {
         return lasting;
     }
 
-    /** The same service has more backends; of one that is there already, a backend may be missing. */
+    /**
+     * Adds a draft's backends to the service that takes the same requests. If services.yaml has that service already,
+     * the missing backends are only named.
+     */
     private void join(String name, ServiceDraft draft) {
         ServiceDraft first = drafts.get(name);
         if (first == null) {
@@ -192,7 +199,10 @@ public final class ServicesText {
                 .forEach(draft -> draft.close("whom " + lost.from() + " keeps out"));
     }
 
-    /** A service with a guard of its own is closed too: that guard may let in whom the lost one kept out. */
+    /**
+     * Closes the services that would get the requests of a guarded service that was left out. One with a guard of its
+     * own is closed too, since that guard may let in clients that the lost one kept out.
+     */
     private void closeBeside(Finding.LeftOut out) {
         out.guarded().stream()
                 .filter(host -> HostPattern.parse(host).isPresent())
@@ -224,7 +234,7 @@ public final class ServicesText {
         int published = TextNode.valueOf(
                         draft.backends.iterator().next().asText().replaceFirst(".*:", ""))
                 .asInt();
-        int port = published + APART <= HIGHEST_PORT ? published + APART : published - APART;
+        int port = published + PORT_OFFSET <= HIGHEST_PORT ? published + PORT_OFFSET : published - PORT_OFFSET;
         while (!ports.add(port)) {
             port++;
         }
@@ -277,7 +287,7 @@ public final class ServicesText {
         return PLAIN.matcher(text).matches() ? text : TextNode.valueOf(text).toString();
     }
 
-    /** On one line, whatever a container calls itself. */
+    /** Returns a YAML comment on one line, whatever characters a container's name has. */
     private static String comment(String text) {
         return "# " + PrintableText.line(text, LONGEST_COMMENT) + "\n";
     }

@@ -19,11 +19,11 @@ import org.bolabaden.outrider.traefik.model.LabelAdapter;
  *
  * @param entryPoints by name in lower case; none if the configuration was not read
  * @param container Traefik's own, which publishes the entry points
- * @param closedBy what closes all routers
+ * @param closedBy the unread or unknown settings that close all routers
  */
 record StaticSettings(
         KeyTree tree, Map<String, EntryPoint> entryPoints, Optional<Container> container, List<String> closedBy) {
-    // They decide for no request whether it is served. A plugin counts where a middleware uses it.
+    // These static settings do not decide whether a request is served. A plugin counts where a middleware uses it.
     private static final String HARMLESS =
             "global api log accessLog metrics ping tracing certificatesResolvers experimental"
                     + " hostResolver ocsp spiffe pilot configFile serversTransport tcpServersTransport core.defaultRuleSyntax"
@@ -45,7 +45,7 @@ record StaticSettings(
             "swarmMode",
             "swarmModeRefreshSeconds");
 
-    /** Reads what these give. The API knows the entry points best. */
+    /** Reads the static settings from files, containers and the API. The API's entry points win. */
     static StaticSettings read(List<KeyTree> files, List<Container> containers, RunningRouters running) {
         List<Container> traefiks =
                 containers.stream().filter(one -> one.traefik().isPresent()).toList();
@@ -77,7 +77,10 @@ record StaticSettings(
         return new StaticSettings(tree, entryPoints, traefiks.stream().findFirst(), closedBy);
     }
 
-    /** Another provider may have routers that guard a path. The API shows these. */
+    /**
+     * Returns the static keys that are not understood. Another provider is among them, since its routers may guard a
+     * path, unless the API was asked and shows these.
+     */
     private static List<String> unknownKeys(KeyTree tree, boolean asked) {
         UnreadKeys keys = new UnreadKeys(tree);
         keys.harmless(HARMLESS + (asked ? " providers" : ""));
@@ -100,7 +103,7 @@ record StaticSettings(
                 .allMatch(written -> written.isEmpty() || isTrue(written));
     }
 
-    /** What may keep Traefik from reading a container's labels. */
+    /** Returns a note on the provider's constraints, which may keep Traefik from reading a container's labels. */
     Optional<String> constraints() {
         return List.of("docker", "swarm").stream()
                 .filter(provider ->
@@ -123,7 +126,7 @@ record StaticSettings(
                 : List.of();
     }
 
-    /** As Go reads a truth value. */
+    /** Returns true for the texts that Go reads as true. */
     static boolean isTrue(String text) {
         return text.matches("1|t|T|true|TRUE|True");
     }

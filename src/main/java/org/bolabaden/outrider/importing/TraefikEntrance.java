@@ -14,8 +14,9 @@ import org.bolabaden.outrider.traefik.model.Router;
 /**
  * An entry point at which a router takes requests, with or without TLS. Routers compete only at the same entrance.
  *
- * @param entryPoint in lower case; {@code web} and {@code websecure} stand for their usual names if the entry points were not read
- * @param limit why not every visitor gets there; empty at ports 80 and 443 of all addresses, and for TCP at any port
+ * @param entryPoint in lower case; {@code web} and {@code websecure} stand for their usual names if the entry points
+ *     were not read
+ * @param limit why some visitors cannot reach it; empty at ports 80 and 443 of all addresses, and for TCP at any port
  */
 record TraefikEntrance(String entryPoint, boolean tls, Optional<String> limit) {
     private static final String PLAIN = "web";
@@ -23,7 +24,10 @@ record TraefikEntrance(String entryPoint, boolean tls, Optional<String> limit) {
     private static final Comparator<TraefikEntrance> BEST_FIRST =
             Comparator.comparing((TraefikEntrance one) -> one.limit.isPresent()).thenComparing(one -> !one.tls);
 
-    /** Those of a router, the one that is most like Outrider's edge first. None at an entry point that redirects all requests. */
+    /**
+     * Returns a router's entrances, with the one that is most like Outrider's edge first. An entry point that redirects
+     * all requests gives none.
+     */
     static List<TraefikEntrance> of(Router router, StaticSettings settings) {
         List<String> names = router.entryPoints().stream()
                 .map(name -> name.toLowerCase(Locale.ROOT))
@@ -51,7 +55,7 @@ record TraefikEntrance(String entryPoint, boolean tls, Optional<String> limit) {
             return new TraefikEntrance(SECURE, tls || router.protocol() == Protocol.HTTP, Optional.empty());
         }
         if (name.matches("http|web")) {
-            // Such a router may have tls all the same, to order a certificate.
+            // A router at the plain entry point may have tls only to order a certificate, so it counts as plain.
             return new TraefikEntrance(PLAIN, false, Optional.empty());
         }
         return new TraefikEntrance(name, tls, Optional.of(name).filter(other -> router.protocol() == Protocol.HTTP));
@@ -78,7 +82,10 @@ record TraefikEntrance(String entryPoint, boolean tls, Optional<String> limit) {
                 new TraefikEntrance(name, tls, open ? Optional.empty() : Optional.of(name + " (" + where + ")")));
     }
 
-    /** The API shows the default, which is above that of every router. */
+    /**
+     * Returns true if the user has lowered the priority of the entry point's redirect. The API shows the default too,
+     * which is above that of every router.
+     */
     static boolean hasRedirectPriority(EntryPoint entryPoint) {
         return entryPoint
                         .definition()
@@ -88,7 +95,7 @@ record TraefikEntrance(String entryPoint, boolean tls, Optional<String> limit) {
                 < Integer.MAX_VALUE - 1;
     }
 
-    /** Where the host has the entry point. */
+    /** Returns the host's ports at which the entry point is reached. */
     private static List<Container.Port> outside(EntryPoint entryPoint, StaticSettings settings) {
         String address = entryPoint.host().replaceFirst("^(0\\.0\\.0\\.0|::)$", "");
         Optional<Container> bridged = settings.container()
@@ -106,7 +113,10 @@ record TraefikEntrance(String entryPoint, boolean tls, Optional<String> limit) {
         return outside(entryPoint, settings).stream().anyMatch(port -> port.published() == 443);
     }
 
-    /** A router with TLS that names no entry point listens there too, and no browser asks it. */
+    /**
+     * Returns true for TLS at port 80. A TLS router that names no entry point listens there too, but no browser uses
+     * it.
+     */
     boolean isTlsAtPort80() {
         return tls && limit.filter(where -> where.endsWith(":80)")).isPresent();
     }

@@ -20,9 +20,9 @@ final class TraefikImport {
     private TraefikImport() {}
 
     /**
-     * Something for each router and each container.
+     * Returns a finding for each router and each container.
      *
-     * @param unread what may hold routers that are not among these
+     * @param unread the parts of the files that were not read and may hold further routers
      */
     static List<Finding> read(
             ProxyFiles files, List<Container> containers, List<String> unread, RunningRouters running, String node) {
@@ -101,7 +101,10 @@ final class TraefikImport {
                                 : reach.paths().stream().map(host::concat));
     }
 
-    /** A mistake in another key costs that key and closes the service, when the text is written. */
+    /**
+     * Returns the mistake in a draft's hosts, paths or backends. A mistake in another key only drops that key and
+     * closes the service, when the text is written.
+     */
     private static Optional<String> mistake(ServiceDraft draft) {
         ObjectNode keys = draft.under("a").retain("hosts", "sni", "paths", "backends");
         if (draft.isTcp()) {

@@ -14,7 +14,8 @@ import org.bolabaden.outrider.traefik.model.Rule.Answer;
  * exact. A regular expression that no sample stands for perhaps takes a request. Pure.
  */
 final class TraefikSamples {
-    // Has a character of each kind that a label may have, so that a narrower pattern does not take it.
+    // The sample label has a character of each kind that a label may have, so that a narrower pattern does not match
+    // it.
     private static final String ANY_LABEL = "0abcdefghijklmnopqrstuvwxyz-123456789a";
     private static final String TWO_LABELS = ANY_LABEL + "." + ANY_LABEL;
     private static final int MOST_PATTERNS = 30;
@@ -30,7 +31,8 @@ final class TraefikSamples {
                 .map(HostPattern::new)
                 .toList();
         patterns.forEach(pattern -> hosts.add(pattern.text().replace("*", ANY_LABEL)));
-        // A star of services.yaml stands for one label, and .+ for several.
+        // A star of services.yaml stands for one label, but .+ in a rule for several, so there is a sample with two
+        // labels.
         patterns.forEach(pattern -> hosts.add(pattern.text().replace("*", TWO_LABELS)));
         List<HostPattern> wild = patterns.stream()
                 .filter(HostPattern::isWild)
@@ -62,7 +64,7 @@ final class TraefikSamples {
         return String.join(".", labels);
     }
 
-    /** The host as a comment names it. */
+    /** Returns a sample host as comments show it, with stars for its sample labels. */
     static String shown(String host) {
         return host.replace(TWO_LABELS, "*.*").replace(ANY_LABEL, "*");
     }
@@ -104,7 +106,10 @@ final class TraefikSamples {
                 .anyMatch(labels -> route.rule().mayTake(pattern.text().replace("*", labels)));
     }
 
-    /** With {@code unsampled}, the host stands for many, and the route's own patterns of hosts have no sample. */
+    /**
+     * Evaluates a rule for a sample. With {@code unsampled}, the host stands for many names, and the route's own host
+     * patterns have no sample.
+     */
     private static Answer answer(Rule rule, String host, String path, boolean unsampled) {
         return switch (rule) {
             case Rule.All all ->

@@ -29,10 +29,10 @@ final class TraefikSetUp {
     private final Set<String> contested = new HashSet<>();
 
     /**
-     * Merges them.
+     * Merges the sources.
      *
-     * @param written files and labels
-     * @param running the API, which repeats what is written
+     * @param written the files and labels
+     * @param running the API, which repeats the files and labels
      */
     TraefikSetUp(StaticSettings settings, List<TraefikSource> written, TraefikSource running) {
         this.settings = settings;
@@ -70,7 +70,10 @@ final class TraefikSetUp {
         }
     }
 
-    /** Containers that define the same service each add their server to it. */
+    /**
+     * Returns a definition for comparing. A Docker service's servers are left out, since containers that define the
+     * same service each add their own.
+     */
     private static JsonNode comparable(Element element) {
         JsonNode copy = element.definition().node().deepCopy();
         if (element.provider().equals("docker")
@@ -108,7 +111,7 @@ final class TraefikSetUp {
                 : settings.entryPoints().values().stream().anyMatch(one -> TraefikEntrance.isForHttps(one, settings));
     }
 
-    /** Returns true if two sources define it differently. Traefik then drops it, or takes the first file's. */
+    /** Returns true if two sources define the element differently. Traefik then drops it, or takes the first file's. */
     boolean isContested(Protocol protocol, Element element) {
         return contested.contains(key(protocol, element));
     }
@@ -130,7 +133,9 @@ final class TraefikSetUp {
                         .toList());
     }
 
-    /** Returns true if other nodes reach that server. One that only the API tells of may be an address inside Docker. */
+    /**
+     * Returns true if other nodes reach that server. A server that only the API shows may be an address inside Docker.
+     */
     boolean reaches(TraefikService service, String server) {
         TraefikSource first = definers(service).findFirst().orElseThrow();
         return first.absent().isEmpty() && (!first.isOfApi() || RunningRouters.isReached(server));
@@ -142,7 +147,10 @@ final class TraefikSetUp {
                         source.config().of(service.protocol()).services().containsKey(service.name()));
     }
 
-    /** What closes the sources that define this middleware or service: Traefik may have refused them whole. */
+    /**
+     * Returns the reasons that close the sources which define this middleware or service. Traefik may have refused such
+     * a source whole.
+     */
     Stream<String> closedBy(Protocol protocol, Element element) {
         return sources.stream()
                 .filter(source -> source.config().of(protocol).middlewares().containsKey(element.name())

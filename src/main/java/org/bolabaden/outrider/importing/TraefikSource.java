@@ -13,14 +13,14 @@ import org.bolabaden.outrider.traefik.model.KeyTree;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
- * What one file, one container or the API gives to Traefik.
+ * The configuration that one file, one container or the API gives to Traefik.
  *
- * @param origin says of a router's name where the user finds it
+ * @param origin gives for a router's name the place where the user finds it
  * @param tree the sections, for the servers transports, which the model does not have
- * @param closedBy what closes all its routers
- * @param unreachable by the full name of a service, why other nodes cannot reach its server
+ * @param closedBy the reasons that close all its routers
+ * @param unreachable why other nodes cannot reach a service's server, by the service's full name
  * @param absent why its routers are not imported, although they may take requests
- * @param others what it has beside routers
+ * @param others its findings apart from routers
  */
 record TraefikSource(
         UnaryOperator<String> origin,
@@ -33,7 +33,7 @@ record TraefikSource(
     private static final String SECTIONS = "http.routers http.services http.middlewares http.serversTransports"
             + " tcp.routers tcp.services tcp.middlewares tcp.serversTransports";
 
-    /** Of one dynamic file. */
+    /** Reads the source of one dynamic file. */
     static TraefikSource ofFile(String file, KeyTree tree) {
         UnreadKeys keys = new UnreadKeys(tree);
         List<Finding> others = keys.dropped("udp tls.certificates tls.stores tls.options").stream()
@@ -53,12 +53,18 @@ record TraefikSource(
                 others);
     }
 
-    /** The API has no tree; nor has a container that Traefik passes over, which defines nothing. */
+    /**
+     * Returns true if the source has no tree, like the API. A container that Traefik ignores has none either, but
+     * defines nothing.
+     */
     boolean isOfApi() {
         return tree.node().isMissingNode();
     }
 
-    /** Traefik refuses a whole file, or all labels of a container, for a key that it does not know. A newer Traefik may know it. */
+    /**
+     * Returns the unknown keys of a source. Traefik refuses a whole file, or all labels of a container, for a key that
+     * it does not know; but a newer Traefik may know it.
+     */
     static List<String> unknownKeys(UnreadKeys root, TraefikConfig config) {
         root.harmless(SECTIONS);
         List<String> unknown = new ArrayList<>(root.rest());

@@ -6,10 +6,12 @@ import org.bolabaden.outrider.registry.yaml.DurationText;
 import org.bolabaden.outrider.traefik.model.KeyTree;
 import org.bolabaden.outrider.traefik.model.Protocol;
 
-/** Says a servers transport of Traefik by keys of services.yaml: how the edge speaks to the backends. */
+/**
+ * Converts a servers transport of Traefik into keys of services.yaml, which say how the edge connects to the backends.
+ */
 record TransportKeys(TraefikSetUp setUp, ServiceDraft draft) {
     /**
-     * Says the transport of that name, or the default one of the static configuration.
+     * Converts the transport of that name, or the default one of the static configuration.
      *
      * @param https whether a server speaks TLS
      */

@@ -22,19 +22,21 @@ final class UnreadKeys {
         this.definition = definition;
     }
 
-    /** Of a router, service or middleware, without the fields that Traefik's API adds to it. */
+    /** Returns the keys of a router, service or middleware, without the fields that Traefik's API adds. */
     static UnreadKeys ofElement(KeyTree definition) {
         UnreadKeys keys = new UnreadKeys(definition);
         keys.harmless(API_FIELDS);
         return keys;
     }
 
-    /** The value at a path such as {@code tls.options}, which the caller accounts for with all below it. */
+    /**
+     * Takes the value at a path such as {@code tls.options}. The caller accounts for it and for everything below it.
+     */
     KeyTree take(String path) {
         List<String> spelt = new ArrayList<>();
         KeyTree at = definition;
         for (String key : path.split("\\.", -1)) {
-            // Of two spellings of a key one is taken, and the other stays.
+            // If a key is written in two spellings, one is taken and the other stays unread.
             String own =
                     at.keys().stream().filter(key::equalsIgnoreCase).findFirst().orElse(key);
             spelt.add(own);
@@ -56,7 +58,7 @@ final class UnreadKeys {
                 .toList();
     }
 
-    /** The paths that were not taken. */
+    /** Returns the paths of the keys that no converter has taken. */
     List<String> rest() {
         return below(List.of(), definition.node()).toList();
     }

@@ -30,7 +30,7 @@ final class UnreadLines {
         return take(Pattern.compile(form, Pattern.DOTALL));
     }
 
-    /** The same for a setting, of which the last line counts. */
+    /** Takes the lines of a setting and returns the last one, which is the one that counts. */
     Optional<Line> takeLast(String form) {
         return take(form).stream().reduce((first, later) -> later);
     }

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One thing that is wrong or planned, with all that follows from it.
+ * One fault or planned outage, with its consequences.
  *
  * @param kind {@code node}, {@code proxy}, {@code service} and so on; with the subject it tells one cause from another
- * @param title what, in a few words
- * @param effect whom it hits; empty: nobody in particular
- * @param next what to do; empty: nothing
- * @param down the services that are down by it
+ * @param title the fault in a few words
+ * @param effect the visitors or services that it hits; empty if none in particular
+ * @param next the remedy; empty if none is needed
+ * @param down the services that are down because of it
  */
 public record Cause(
         String kind,
@@ -25,7 +25,7 @@ public record Cause(
         About about,
         List<String> down) {
 
-    /** Where to look; all absent: at the configuration. */
+    /** The node, service or backend that a cause concerns. If all are absent, it concerns the configuration. */
     public record About(Optional<String> node, Optional<String> service, Optional<String> backend) {
         static final About CONFIGURATION = new About(Optional.empty(), Optional.empty(), Optional.empty());
 
@@ -38,31 +38,34 @@ public record Cause(
         }
     }
 
-    /** One of this node's configuration: what ran before goes on. */
+    /** Returns a cause in this node's configuration, under which the previous configuration goes on running. */
     public static Cause ofConfiguration(
             String kind, String subject, String title, String why, String next, Instant since) {
         return new Cause(kind, subject, Condition.TROUBLE, title, "", why, next, since, About.CONFIGURATION, List.of());
     }
 
-    /** One of a service that goes on serving. */
+    /** Returns a cause for a service that still serves its visitors. */
     public static Cause ofService(String kind, String service, String title, String why, String next, Instant since) {
         return new Cause(
                 kind, service, Condition.TROUBLE, title, "", why, next, since, About.ofService(service), List.of());
     }
 
-    /** One by which visitors of those services get errors, whatever the checks say. The overview counts the services as down. */
+    /**
+     * Returns a cause by which the visitors of those services get errors, whatever the checks say. The overview counts
+     * the services as down.
+     */
     public static Cause ofOutage(
             String kind, String subject, String title, String why, String next, Instant since, List<String> services) {
         About about = services.size() == 1 ? About.ofService(services.getFirst()) : About.CONFIGURATION;
         return new Cause(kind, subject, Condition.DOWN, title, "", why, next, since, about, List.copyOf(services));
     }
 
-    /** The same as long as it lasts. */
+    /** Returns the key that identifies the cause as long as it lasts. */
     public String key() {
         return kind + " " + subject;
     }
 
-    /** The same, known for longer. */
+    /** Returns the cause with an earlier start. */
     public Cause began(Instant earlier) {
         return new Cause(kind, subject, condition, title, effect, why, next, earlier, about, down);
     }

@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.overview;
 
-/** A reason for failed checks that lies in how this node reaches a host. The containers there may be perfectly well. */
+/**
+ * A reason for failed checks that lies in how this node reaches a host. The containers there may be perfectly healthy.
+ */
 public enum CheckFault {
     UNTRUSTED_CERTIFICATE(
             "the certificate of %s is not trusted here",

@@ -3,15 +3,15 @@ package org.bolabaden.outrider.overview;
 import com.fasterxml.jackson.annotation.JsonValue;
 import org.bolabaden.outrider.observe.Worded;
 
-/** How something stands, the worst first. */
+/** The condition of a service, a node or the whole, from the worst to the best. */
 public enum Condition implements Worded {
-    /** Visitors get nothing. */
+    /** Visitors are not served. */
     DOWN("✕"),
-    /** Visitors are served, and somebody should look. */
+    /** Visitors are served, but an operator should look at a fault. */
     TROUBLE("!"),
-    /** Nobody can tell from here, or not yet. */
+    /** This node cannot tell the condition, or not yet. */
     UNKNOWN("?"),
-    /** An operator took it out. */
+    /** An operator has drained it, or a maintenance window is open. */
     PLANNED("▽"),
     WELL("✓");
 
@@ -21,7 +21,7 @@ public enum Condition implements Worded {
         this.sign = sign;
     }
 
-    /** Goes with its colour, which never speaks alone. */
+    /** Returns the symbol that is shown with the condition's colour, so that colour is never the only signal. */
     public String sign() {
         return sign;
     }

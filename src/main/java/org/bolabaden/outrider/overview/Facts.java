@@ -9,10 +9,10 @@ import org.bolabaden.outrider.health.Isolation;
 import org.bolabaden.outrider.health.Verdict;
 
 /**
- * What an overview is made of.
+ * The inputs from which an overview is made.
  *
- * @param nodes this one first
- * @param noted causes that need no reasoning, such as a file that is refused
+ * @param nodes all nodes, this one first
+ * @param noted causes that need no reasoning, such as a refused file
  */
 public record Facts(
         Instant now,
@@ -21,32 +21,33 @@ public record Facts(
         List<Drain> drains,
         Optional<Isolation> isolation,
         List<Cause> noted) {
-    /** The proxies, as they are called in causes and between nodes. */
+    /** The proxies' names, as causes and the nodes' reports spell them. */
     public static final String HAPROXY = "HAProxy";
 
     public static final String TRAEFIK = "Traefik";
 
-    /** Stands in why a node does not answer, if an Outrider answers there that calls itself otherwise. */
+    /** The words that a peer's fault message contains if an Outrider with another name answers at its address. */
     public static final String OTHER_NAME = "it is the sidecar of ";
 
     /** Whether a node's Outrider answers. */
     public enum Contact {
         ANSWERS,
-        /** The last question failed, or none was asked yet. */
+        /** The last request to the node failed, or none was sent yet. */
         DOUBTFUL,
         SILENT,
-        /** It is a host with backends, and no peer. */
+        /** The node is only a host with backends, and no peer. */
         NONE
     }
 
     /**
-     * A node.
+     * The facts about one node.
      *
-     * @param since when it came into that contact
-     * @param why it does not answer
-     * @param deadProxies why each is held for dead, by its name
+     * @param since when its contact last changed
+     * @param why why it does not answer
+     * @param deadProxies why each of its dead proxies counts as dead, by the proxy's name
      * @param planned whether it is drained or in a maintenance window
-     * @param link how this node gets round a missing link to it; empty: the link is there, or no other node reaches it either
+     * @param link this node's detour around a missing link to it; empty if the link works, or no other node reaches it
+     *     either
      */
     public record OfNode(
             String name,
@@ -57,7 +58,7 @@ public record Facts(
             boolean planned,
             Optional<MissingLink> link) {
 
-        /** One to which no link is known to be missing. */
+        /** Creates the facts of a node whose link is not known to be missing. */
         public OfNode(
                 String name,
                 Contact contact,
@@ -70,15 +71,15 @@ public record Facts(
     }
 
     /**
-     * A node that this one does not reach, and a third one does.
+     * A missing link to a node that a third node still reaches.
      *
      * @param way the third node
-     * @param requests whether visitors' requests go by that way; else only the reports of the node's Outrider do
+     * @param requests true if visitors' requests take that detour; otherwise only the reports of the node's Outrider do
      */
     public record MissingLink(String way, boolean requests) {}
 
     /**
-     * A service.
+     * The facts about one service.
      *
      * @param site whether it speaks HTTP
      * @param backends without those that are absent
@@ -93,11 +94,11 @@ public record Facts(
             Optional<String> deadProxy) {}
 
     /**
-     * A backend.
+     * The facts about one backend.
      *
-     * @param status by our checks; down too where the proxy has taken it out
+     * @param status its status by Outrider's checks; also down if the proxy has taken it out
      * @param serving whether it gets new sessions
-     * @param silent whether not even its host answers
+     * @param silent true if not even its host answers
      * @param planned whether it is drained or in a maintenance window
      * @param fault why its checks fail, if that is no fault of the backend
      */
@@ -112,7 +113,7 @@ public record Facts(
             String why,
             Optional<CheckFault> fault) {
 
-        /** One whose failures, if any, are its own. */
+        /** Creates the facts of a backend whose checks have no {@link CheckFault}. */
         public OfBackend(
                 String name,
                 String node,
@@ -142,7 +143,7 @@ public record Facts(
         return nodes.getFirst();
     }
 
-    /** Whether what is known of that node is from before this one was cut off. */
+    /** Returns true if this node is isolated, so that its knowledge of that other node is out of date. */
     boolean isOutOfSight(String node) {
         return isolation.isPresent() && !node.equals(self().name());
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The one sentence on top: what visitors meet, before anything else. */
+/** The one sentence at the top of the overview. It says first of all what visitors experience. */
 record Headline(Condition condition, String text) {
     static Headline of(Facts facts, OverviewWords words, List<Cause> causes, Map<String, Condition> services) {
         String self = words.node(facts.self().name());
@@ -21,7 +21,7 @@ record Headline(Condition condition, String text) {
         if (!down.isEmpty()) {
             return new Headline(Condition.DOWN, are(words, down) + " down" + because(causes, down));
         }
-        // A note on something that is well stands below the headline.
+        // A cause whose condition is well is only a note, and never makes the headline.
         Optional<Cause> worst = causes.stream()
                 .filter(cause -> cause.condition() != Condition.WELL)
                 .findFirst();
@@ -42,7 +42,10 @@ record Headline(Condition condition, String text) {
                                 : worst.get().title()));
     }
 
-    /** A certificate or a name that takes all of them down is named at once, or the reader would look at the containers. */
+    /**
+     * Names a certificate or DNS fault that explains all services that are down. Without it the reader would look at
+     * the containers.
+     */
     private static String because(List<Cause> causes, List<String> down) {
         return causes.stream()
                 .filter(cause -> cause.kind().equals(CheckFaultCauses.KIND)

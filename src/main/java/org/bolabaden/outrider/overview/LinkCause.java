@@ -6,7 +6,9 @@ import java.util.List;
 final class LinkCause {
     private LinkCause() {}
 
-    /** The cause, where those services are down because no other way leads to their backends. */
+    /**
+     * Returns the cause for a missing link. The given services are down because no other way leads to their backends.
+     */
     static Cause of(OverviewWords words, Facts.OfNode node, Facts.MissingLink link, List<String> down) {
         String name = words.node(node.name());
         String way = words.node(link.way());

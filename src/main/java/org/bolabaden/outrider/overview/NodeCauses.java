@@ -19,7 +19,7 @@ import org.bolabaden.outrider.overview.Facts.OfBackend;
 import org.bolabaden.outrider.overview.Facts.OfNode;
 import org.bolabaden.outrider.overview.Facts.OfService;
 
-/** How each node stands, and what is wrong with it as a whole. */
+/** Works out the condition of each node, and the causes that concern a node as a whole. */
 final class NodeCauses {
     private final Facts facts;
     private final OverviewWords words;
@@ -57,7 +57,7 @@ final class NodeCauses {
         return causes;
     }
 
-    /** The nodes whose backends are down for one reason. */
+    /** Returns the nodes whose backends are all down for one reason, which a cause of the node explains. */
     Set<String> failed() {
         return failed;
     }
@@ -80,7 +80,7 @@ final class NodeCauses {
         }
         boolean allDown =
                 own.stream().allMatch(OfBackend::isDown) && own.stream().anyMatch(OfBackend::isTrouble);
-        // One backend alone says nothing of its host.
+        // A single failed backend does not show that its host has failed.
         boolean hostFailed = allDown
                 && own.stream().noneMatch(OfBackend::hasCheckFault)
                 && (own.size() > 1 || node.contact() == Contact.SILENT);
@@ -100,7 +100,10 @@ final class NodeCauses {
                 : Condition.WELL;
     }
 
-    /** The node is alive. Its backends that do not answer at all are explained by the link; the others speak for themselves. */
+    /**
+     * Judges a living node whose link is missing. The link explains its backends that do not answer at all; other
+     * failed backends are causes of their own.
+     */
     private Condition judgeWithoutLink(OfNode node, Facts.MissingLink link, List<OfBackend> own) {
         boolean cut = own.stream().anyMatch(backend -> backend.isDown() && backend.silent());
         if (cut) {

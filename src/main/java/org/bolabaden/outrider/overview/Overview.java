@@ -8,9 +8,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * How everything stands, as seen from one node.
+ * The condition of all services and nodes, as one node sees it.
  *
- * @param headline the one sentence on top
+ * @param headline the one sentence at the top
  * @param causes the worst first
  */
 public record Overview(
@@ -23,7 +23,7 @@ public record Overview(
             .thenComparing(cause -> -cause.down().size())
             .thenComparing(cause -> cause.about().service().isPresent());
 
-    /** Reasons from symptoms to causes, in a time that grows as the backends do. */
+    /** Derives the causes from the symptoms, in a time proportional to the number of backends. */
     public static Overview of(Facts facts) {
         OverviewWords words = new OverviewWords(facts);
         ServiceCauses services = new ServiceCauses(facts, words);
@@ -42,7 +42,7 @@ public record Overview(
         return new Overview(top.condition(), top.text(), causes, conditions, nodes.conditions());
     }
 
-    /** The same with each cause changed so. */
+    /** Returns the overview with the change applied to each cause. */
     public Overview with(UnaryOperator<Cause> change) {
         return new Overview(condition, headline, causes.stream().map(change).toList(), services, nodes);
     }

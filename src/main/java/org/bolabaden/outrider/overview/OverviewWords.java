@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What nodes and numbers of services are called in a sentence. */
+/** Words the names of nodes and the numbers of services for the overview's sentences. */
 final class OverviewWords {
     private final Map<String, Long> firstLabels;
     private final Set<String> sites;
@@ -24,7 +24,7 @@ final class OverviewWords {
         return dot > 0 && Character.isLetter(name.charAt(0)) ? name.substring(0, dot) : name;
     }
 
-    /** As short as commands take it. */
+    /** Returns a node's name in the shortest form that commands accept: its first label, if that is unique. */
     String node(String name) {
         return firstLabels.getOrDefault(firstLabel(name), 0L) == 1 ? firstLabel(name) : name;
     }
@@ -38,7 +38,7 @@ final class OverviewWords {
         return (down.isEmpty() ? "no " + noun() : services(down)) + " affected";
     }
 
-    /** What most people call any of them. */
+    /** Returns the noun for services in general: {@code site} if any speaks HTTP, and else {@code service}. */
     String noun() {
         return sites.isEmpty() ? "service" : "site";
     }

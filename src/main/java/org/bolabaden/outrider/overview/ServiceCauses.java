@@ -14,14 +14,14 @@ import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.overview.Facts.OfBackend;
 import org.bolabaden.outrider.overview.Facts.OfService;
 
-/** How each service stands, and what is wrong with it that no node explains. */
+/** Works out the condition of each service, and the causes that no failed node explains. */
 final class ServiceCauses {
     private static final int MOST_NAMED = 3;
 
     private final Facts facts;
     private final OverviewWords words;
     private final Map<String, Condition> conditions = new LinkedHashMap<>();
-    /** By service, those that are down and depend on it. */
+    /** For each service, the services that depend on it and are down. */
     private final Map<String, List<String>> dependents = new HashMap<>();
 
     ServiceCauses(Facts facts, OverviewWords words) {
@@ -64,7 +64,7 @@ final class ServiceCauses {
         return !all.isEmpty() && all.stream().allMatch(OfBackend::planned) ? Condition.PLANNED : Condition.DOWN;
     }
 
-    /** The causes, but for what follows from those nodes' failure. */
+    /** Returns the causes of the services, except those that follow from the failure of these nodes. */
     List<Cause> causes(Set<String> failed) {
         List<Cause> causes = new ArrayList<>();
         for (OfService service : facts.services()) {
@@ -117,7 +117,7 @@ final class ServiceCauses {
                 down);
     }
 
-    /** These, and after them all that are down for want of them. */
+    /** Returns these services, followed by all services that are down and depend on them. */
     List<String> withDependents(Set<String> services) {
         Set<String> found = new LinkedHashSet<>();
         services.forEach(service -> addWithDependents(service, found));

@@ -1,6 +1,6 @@
 /**
- * In: what the stages know. Out: one sentence on how it stands, and its causes, each with the next step. Pure; nothing that serves
- * goes by it.
+ * Makes the overview. In come the stages' facts; out go one sentence on the overall condition, and the causes, each
+ * with its remedy. The package is pure, and no routing decision depends on it.
  */
 @NullMarked
 package org.bolabaden.outrider.overview;

@@ -10,11 +10,11 @@ import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * A node's word that one of its containers serves a host.
+ * A node's statement that one of its containers serves a host.
  *
- * @param application what its labels call it, for people; twins have the same
- * @param since when its node first had it
- * @param gone when its node had it no longer; empty: it runs
+ * @param application the labels' names for the container, for the user; twins have the same
+ * @param since when its node first had the container
+ * @param gone when the container went; empty while it runs
  */
 public record Claim(
         String host,
@@ -31,24 +31,24 @@ public record Claim(
             .thenComparing(Claim::application)
             .thenComparing(claim -> claim.requests().rule());
 
-    /** The kind of label. */
+    /** The kind of label that makes a claim. */
     public enum Source {
         TRAEFIK,
         OUTRIDER
     }
 
     /**
-     * The requests that it takes.
+     * The requests that a claim takes.
      *
      * @param all whether the rule takes every request for the host
-     * @param priorities of its router, for each scheme that it serves
+     * @param priorities its router's priority for each scheme that it serves
      */
     public record Requests(String rule, boolean all, Map<EdgeScheme, Integer> priorities) {}
 
     /**
-     * What keeps visitors out.
+     * The protection of a claim's requests.
      *
-     * @param allowed the address ranges that it lets in; empty: all
+     * @param allowed the address ranges that it lets in; empty for all
      * @param other whether it has a login, or anything else that may refuse a visitor
      */
     public record Guard(List<String> allowed, boolean other) {
@@ -70,7 +70,10 @@ public record Claim(
         return gone.isEmpty();
     }
 
-    /** Whether both are copies of one application. Copies that both ask for one at a time may have different names. */
+    /**
+     * Returns true if both claims are for copies of one application. Copies that both ask for one at a time may have
+     * different names.
+     */
     boolean isTwinOf(Claim other) {
         boolean inTurn = copies == Copies.ONE_AT_A_TIME && other.copies == copies && guard.equals(other.guard);
         return hasRuleOf(other) && letsInLike(other) && (application.equals(other.application) || inTurn);
@@ -84,19 +87,22 @@ public record Claim(
         return guard.allowed().equals(other.guard.allowed());
     }
 
-    /** Whether both want the same requests. Labels of different kinds never share a host. */
+    /** Returns true if both claims want the same requests. Labels of different kinds never share a host. */
     boolean competesWith(Claim other) {
         return source != other.source || hasRuleOf(other) || (requests.all() && other.requests.all());
     }
 
-    /** Whether Traefik could not choose between both by their priorities, for a scheme that both serve. */
+    /**
+     * Returns true if Traefik could not choose between the two claims by their priorities, for a scheme that both
+     * serve.
+     */
     boolean ranksLike(Claim other) {
         return requests.priorities().entrySet().stream()
                 .anyMatch(
                         own -> own.getValue().equals(other.requests.priorities().get(own.getKey())));
     }
 
-    /** Whether the other one gets requests that this one wants, as long as both are there. */
+    /** Returns true if the other claim gets requests that this one wants, as long as both exist. */
     boolean yieldsTo(Claim other) {
         boolean younger = OLDEST_FIRST.compare(this, other) > 0;
         boolean lower = requests.priorities().entrySet().stream()
@@ -107,7 +113,7 @@ public record Claim(
                 && (lower || (younger && (source != other.source || ranksLike(other))));
     }
 
-    /** For people: {@code node1 (router shop@docker, service shop, port 80)}. */
+    /** Describes the claim for the user: {@code node1 (router shop@docker, service shop, port 80)}. */
     public String description() {
         return node + " (" + application
                 + (guard.allowed().isEmpty() ? "" : ", for " + String.join(", ", guard.allowed())) + ")";

@@ -15,7 +15,7 @@ final class HostContest {
     private final List<Refusal> refused = new ArrayList<>();
 
     /**
-     * Takes the claims.
+     * Creates the contest.
      *
      * @param claims the oldest first
      * @param listed the host's {@code nodes} in services.yaml
@@ -36,13 +36,16 @@ final class HostContest {
         return new Ownership(groups, refused);
     }
 
-    /** A claim that is gone counts only while none runs: it would take requests from one that does. */
+    /**
+     * Returns the claims that count. A claim that is gone counts only while none runs, since it would take requests
+     * from a running one.
+     */
     private List<Claim> running() {
         List<Claim> running = left.stream().filter(Claim::runs).toList();
         return running.isEmpty() ? List.copyOf(left) : running;
     }
 
-    /** The oldest claim that counts. A guard also counts while its container restarts. */
+    /** The oldest claim that counts. A guarded claim also counts while its container restarts. */
     private Optional<Claim> firstOfItsKind() {
         List<Claim> running = running();
         return left.stream()
@@ -96,7 +99,10 @@ final class HostContest {
                         () -> groups.add(new ArrayList<>(List.of(claim))));
     }
 
-    /** One order for all rules of the host, so that they all lead to the same node: that of {@code nodes}, or else by age. */
+    /**
+     * Returns the order in which the nodes take turns: that of {@code nodes}, or else by age. It is one order for all
+     * rules of the host, so that they all lead to the same node.
+     */
     private List<NodeName> turns(List<List<Claim>> groups) {
         return groups.stream()
                 .flatMap(List::stream)

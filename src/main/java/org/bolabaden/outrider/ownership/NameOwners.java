@@ -13,20 +13,24 @@ import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Section;
 
 /**
- * Decides who owns each host name. The first of these rules that applies to a claim refuses it:
+ * Decides which claims own each host name. The first of these rules that applies to a claim refuses it:
  *
  * <ol>
  *   <li>services.yaml gives the host backends, or excludes it from discovery.
  *   <li>The host has {@code nodes} in services.yaml, and the claim's node is not among them.
  *   <li>The host has no {@code nodes}, and has another node's name in it.
  *   <li>The claim's node is dead, and a living claim takes its place ({@link Succession}).
- *   <li>An older claim has the host by the other kind of label, or the same rule and priority for another application ({@link HostContest}).
+ *   <li>An older claim has the host by the other kind of label, or the same rule and priority for another application
+ *       ({@link HostContest}).
  * </ol>
  *
- * @param files what services.yaml says
+ * @param files the registry of services.yaml
  */
 public record NameOwners(Registry files, NodeStates nodes) {
-    /** The result depends neither on the order of the claims nor on the node that asks. */
+    /**
+     * Decides the owners of all claimed hosts. The result depends neither on the order of the claims nor on the node
+     * that asks.
+     */
     public Ownership of(Collection<Claim> claims) {
         List<List<Claim>> served = new ArrayList<>();
         List<Refusal> refused = new ArrayList<>();
@@ -51,7 +55,10 @@ public record NameOwners(Registry files, NodeStates nodes) {
                         .noneMatch(service -> service.section() == Section.HTTP && service.isCalled(host));
     }
 
-    /** Why services.yaml or a node's name keeps that node from the host, whatever the other nodes claim; empty: nothing does. */
+    /**
+     * Returns why services.yaml or a node's name forbids the host to that node, whatever the other nodes claim; empty
+     * if nothing does.
+     */
     public Optional<String> whyNot(String host, NodeName node) {
         return forbidden(Claim.published(host, node, Instant.EPOCH, Optional.empty()))
                 .map(Refusal::reason);

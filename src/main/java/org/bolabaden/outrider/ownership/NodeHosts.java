@@ -16,7 +16,10 @@ public final class NodeHosts {
         return names(labels(host), node);
     }
 
-    /** The same outside of the domain, so that a node called {@code example} does not own all of example.org. */
+    /**
+     * Returns true if the host has the node's name in front of its domain, so that a node called {@code example} does
+     * not own all of example.org.
+     */
     static boolean namesBelowDomain(String host, NodeName node) {
         List<String> labels = labels(host);
         return names(labels.subList(0, Math.max(0, labels.size() - LABELS_OF_A_DOMAIN)), node);

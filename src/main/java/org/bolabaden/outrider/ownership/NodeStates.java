@@ -5,9 +5,9 @@ import java.util.Map;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What has become of the nodes that made claims.
+ * The dead and the renamed nodes among those that made claims.
  *
- * @param dead those whose Outrider and proxy both do not answer, each with its last sign of life
+ * @param dead the nodes whose Outrider and proxy both do not answer, each with its last sign of life
  * @param renamed the new name of each node that is still heard under its former one
  */
 public record NodeStates(Map<NodeName, Instant> dead, Map<NodeName, NodeName> renamed) {

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.ownership;
 import java.util.List;
 
 /**
- * Who serves what.
+ * The claims that serve their hosts, and those that were refused.
  *
  * @param served the claims that serve, the twins together; within each list in the order in which they take turns
  * @param refused the other claims, except those that are gone from a host which another claim serves

@@ -6,10 +6,10 @@ import java.util.Optional;
  * A claim that gets no visitors of other nodes.
  *
  * @param holder the claim that gets them instead; empty: services.yaml or the host's name decides
- * @param reason the cause and the remedy, for people
+ * @param reason the cause and the remedy, for the user
  */
 public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String reason) {
-    /** The rule that refuses it. */
+    /** The rule by which a claim is refused. */
     public enum Kind {
         /** services.yaml gives the host backends, or leaves it to each node. */
         WRITTEN,

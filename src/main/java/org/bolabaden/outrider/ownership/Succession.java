@@ -16,7 +16,9 @@ import java.util.stream.Stream;
  * @param claims the oldest first
  */
 record Succession(List<Claim> claims, NodeStates nodes) {
-    /** The dead claims that have an heir, and the claims that their guards still keep out. */
+    /**
+     * Returns the refusals for dead nodes' claims that have an heir, and the claims that their guards still keep out.
+     */
     Stream<Refusal> refusals() {
         return claims.stream()
                 .filter(this::isReplaced)
@@ -34,13 +36,19 @@ record Succession(List<Claim> claims, NodeStates nodes) {
                 .findFirst();
     }
 
-    /** A guarded path needs a router of its own: the rescue's router for the whole host would open it. */
+    /**
+     * Returns true if a claim that began after the node's death replaces the dead claim. A guarded path needs a router
+     * of its own, since a router for the whole host would open it.
+     */
     private boolean rescues(Claim claim, Claim dead) {
         return isAfterDeath(claim, dead)
                 && (claim.competesWith(dead) || (claim.requests().all() && !dead.isGuarded()));
     }
 
-    /** Without the dead claim, one that it had kept out would be older than the heir, and win. */
+    /**
+     * Refuses the dead claim, and the claims that its guard had kept out. These would otherwise win, being older than
+     * the heir.
+     */
     private Stream<Refusal> passOn(Claim dead, Claim heir) {
         Stream<Refusal> keptOut = living().filter(claim -> dead.isGuarded() && !isAfterDeath(claim, dead))
                 .filter(claim -> claim.yieldsTo(dead) && !claim.isTwinOf(heir))
@@ -48,7 +56,10 @@ record Succession(List<Claim> claims, NodeStates nodes) {
         return Stream.concat(Stream.of(Refusal.replaced(dead, heir)), keptOut);
     }
 
-    /** A dead twin's copy may have outlived it, so the last death among the twins counts. */
+    /**
+     * Returns true if the claim began after the dead claim's node died. If the dead claim has dead twins, the last
+     * death among them counts.
+     */
     private boolean isAfterDeath(Claim claim, Claim dead) {
         return claims.stream()
                 .filter(twin -> twin.isTwinOf(dead) && nodes.isDead(twin.node()))

@@ -228,7 +228,7 @@ public final class PeerStage implements Stage {
         return token;
     }
 
-    /** Shows the meters of the peers, and of their store. */
+    /** Registers the meters of the peers and of their store. */
     public void register(SampledMeters meters, Supplier<String> registry, CheckSharingStage observers) {
         new PeerMetrics(this::fleet, registry, () -> differences, store::isTrusted, observers::observed)
                 .register(meters);

@@ -14,7 +14,7 @@ final class RedisStoreFailures {
 
     private RedisStoreFailures() {}
 
-    /** The member of a cluster that has all keys of that prefix, if the failure names it. */
+    /** Returns the Redis Cluster member that has all keys of that prefix, if the failure is a MOVED that names it. */
     static Optional<Endpoint> movedTo(Throwable failure, String prefix, Endpoint asked) {
         Matcher moved = MOVED.matcher(String.valueOf(failure.getMessage()));
         try {

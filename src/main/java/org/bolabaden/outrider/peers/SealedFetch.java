@@ -28,7 +28,7 @@ import org.bolabaden.outrider.registry.NodeSettings;
 public final class SealedFetch implements CertificatePeers, EditionPeers {
     private static final int OK = 200;
     private static final int NOT_AUTHORIZED = 401;
-    // The first exchange of a process loads the ciphers on both sides.
+    // The deadline is generous, because the first exchange of a process loads the ciphers on both sides.
     private static final Duration DEADLINE = Duration.ofSeconds(3);
 
     private final Vertx vertx;

@@ -75,7 +75,7 @@ record DryRun(
                 for (Template template : templates) {
                     String text = texts.get(template);
                     if (text != null) {
-                        // Two outputs may have the same name in different directories.
+                        // Each candidate gets a directory of its own, since two outputs may have the same file name.
                         Path place = Files.createDirectory(directory.resolve(String.valueOf(candidates.size())));
                         Path file =
                                 place.resolve(String.valueOf(template.output().getFileName()));

@@ -84,7 +84,10 @@ final class EdgeRouters {
                 && (leg.way() != RouteLeg.Way.HEADERS || hasProvenCertificates(others(plan, leg)));
     }
 
-    /** Shared connections verify the first name alone, so each name's certificate must have passed a check. */
+    /**
+     * Returns true if the route's certificates have passed a check. Shared connections verify only the first name, so
+     * sharing needs that.
+     */
     private static boolean hasProvenCertificates(List<ServerPlan> others) {
         return (others.isEmpty() || others.stream().anyMatch(EdgeRouters::isUp))
                 && others.stream()

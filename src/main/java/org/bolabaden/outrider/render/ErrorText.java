@@ -53,7 +53,7 @@ final class ErrorText {
         return reason.contains("Read-only") ? "mount its file system writable" : "";
     }
 
-    /** Problems, joined to a line: the first ten, each shortened. */
+    /** Joins the first ten problems into one line, each shortened. */
     static String joined(List<String> problems) {
         String first =
                 problems.stream().limit(MOST_PROBLEMS).map(ErrorText::line).collect(Collectors.joining("; "));
@@ -61,7 +61,7 @@ final class ErrorText {
         return more > 0 ? first + "; and " + more + " more" : first;
     }
 
-    /** Names, joined to a line: the first ten, each shortened. */
+    /** Joins the first ten names into one line, each shortened. */
     static String listed(List<String> names) {
         String first = names.stream().limit(MOST_PROBLEMS).map(ErrorText::line).collect(Collectors.joining(", "));
         int more = names.size() - MOST_PROBLEMS;

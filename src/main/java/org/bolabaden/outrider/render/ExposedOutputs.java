@@ -7,7 +7,10 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.secret.SecretFile;
 
-/** Reports each rendered file with secrets that everybody can read: once, and again if it was closed in between. Not thread-safe. */
+/**
+ * Reports each rendered file with secrets that all users can read: once, and again if its permissions were right in
+ * between. Not thread-safe.
+ */
 final class ExposedOutputs {
     private final EventSink events;
     private final Set<Path> reported = new HashSet<>();

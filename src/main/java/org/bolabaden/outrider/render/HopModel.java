@@ -126,8 +126,8 @@ public record HopModel(
     /**
      * A router of Traefik that refuses all its requests.
      *
-     * @param rule free text, quote it
-     * @param entryPoint where its requests arrive; empty: at all
+     * @param rule free text, which a template must quote
+     * @param entryPoint where its requests arrive; empty for all entry points
      * @param tls whether it has to ask for TLS
      */
     public record Refusal(String name, String rule, int priority, String entryPoint, boolean tls) {}

@@ -25,7 +25,10 @@ final class LastRenderings {
         this.renderer = renderer;
     }
 
-    /** A user's template is rendered each time: it may have been edited, and so may what it includes. */
+    /**
+     * Renders an output, unless its model and file are unchanged. A user's template is rendered each time, since it or
+     * its includes may have been edited.
+     */
     RenderedOutput of(Template template, TemplateModel model, OutputRecord record, Optional<FileContent> file)
             throws TemplateException {
         Last before = last.get(template);

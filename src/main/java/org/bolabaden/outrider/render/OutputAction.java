@@ -6,7 +6,7 @@ import java.util.function.Function;
 
 /** Decides what to do with an output, from the rendered text, the file's content and the output's record. Pure. */
 sealed interface OutputAction {
-    /** The file is as rendered. */
+    /** The output file already has the rendered text. */
     record Settled(RenderedOutput rendered, OutputRecord record) implements OutputAction {}
 
     /**
@@ -33,7 +33,7 @@ sealed interface OutputAction {
 
     /** The author of the file's present content. */
     enum Origin {
-        /** There is no file. */
+        /** The output file does not exist. */
         NOBODY,
         /** Outrider wrote the file. */
         US,

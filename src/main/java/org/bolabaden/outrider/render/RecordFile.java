@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.files.JsonFile;
 
-/** An {@link OutputRecord} as JSON. */
+/** Writes and reads an {@link OutputRecord} as JSON. */
 final class RecordFile {
     private RecordFile() {}
 

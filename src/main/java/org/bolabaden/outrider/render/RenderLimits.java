@@ -16,12 +16,12 @@ record RenderLimits(long bytes, Duration time) {
      */
     static final RenderLimits DEFAULT = new RenderLimits(16 << 20, Duration.ofSeconds(10));
 
-    /** The size in words: {@code 16 MiB}. */
+    /** The size limit as text for a message, such as {@code 16 MiB}. */
     String size() {
         return bytes % (1 << 20) == 0 ? (bytes >> 20) + " MiB" : bytes + " bytes";
     }
 
-    /** The time in words: {@code 10 s}. */
+    /** The time limit as text for a message, such as {@code 10 s}. */
     String seconds() {
         return time.toMillis() % 1000 == 0 ? time.toSeconds() + " s" : time.toMillis() / 1e3 + " s";
     }

@@ -65,12 +65,12 @@ public record ServerModel(
         return name.replaceFirst(":443$", "").replaceFirst(":80$", "");
     }
 
-    /** The address with its port, an IPv6 address in brackets. */
+    /** The server's present address with its port; an IPv6 address is in brackets. */
     public String target() {
         return (ipv6 ? "[" + address + "]" : address) + ":" + port;
     }
 
-    /** The host by the registry with its port, an IPv6 address in brackets. */
+    /** The server's host from the registry with its port; an IPv6 address is in brackets. */
     public String endpoint() {
         return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
     }

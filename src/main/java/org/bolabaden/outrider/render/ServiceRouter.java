@@ -77,7 +77,7 @@ public record ServiceRouter(
                         : Stream.of(router));
     }
 
-    /** The priority that Traefik goes by. */
+    /** The router's effective priority: the one that is set, or else the length of its rule. */
     int rank() {
         return priority == 0 ? rule.length() : priority;
     }

@@ -28,7 +28,8 @@ record TemplateErrorText(TemplateFiles files, MissingNames misses, ProgramOutput
             cause = next;
             Optional<Origin> before = origin;
             if (next instanceof io.quarkus.qute.TemplateException placed) {
-                // A text that is evaluated has lines of its own, which are in no file.
+                // An evaluated text has line numbers of its own that are in no file, so the enclosing section's place
+                // is kept.
                 origin = Optional.ofNullable(placed.getOrigin())
                         .filter(Origin::hasNonGeneratedTemplateId)
                         .or(() -> before);

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.registry.WireProtocol;
 final class TraefikSite {
     /** The suffix of the name of the buffering middleware, which only requests that may be too large pass. */
     static final String SIZED = ":sized";
-    /** Ends the name of the middleware that limits the rate. */
+    /** The suffix of the name of the middleware that limits the rate. */
     static final String RATE = ":rate";
 
     private final Service service;

@@ -56,7 +56,9 @@ record ValidateCommand(Commands commands, Duration limit) {
         return not.reason().replace(words.getFirst(), MissingPrograms.program(words));
     }
 
-    /** The command with the candidate's path in the places that are meant for it. */
+    /**
+     * Returns the validate command with the candidate's path in place of {@code %s}, {@code {}} and the output's path.
+     */
     static List<String> words(Template template, Path candidate) {
         String file = candidate.toString();
         List<String> words = new ArrayList<>();

@@ -8,7 +8,7 @@ import java.util.concurrent.Executors;
 import org.bolabaden.outrider.process.ExecutablePages;
 import org.bolabaden.outrider.registry.Stage;
 
-/** What is done again and again beside the work, on a thread that may wait for a disk. */
+/** A periodic background task, run on a worker thread that may wait for a disk. */
 final class Chore implements Stage {
     private final Vertx vertx;
     private final Duration first;
@@ -24,15 +24,19 @@ final class Chore implements Stage {
     }
 
     /**
-     * Has what a disk refused written when it takes it. A try costs nothing while nothing was refused.
+     * Returns the chore that repeats failed writes until the disk takes them. It costs nothing while no write has
+     * failed.
      *
-     * @param writers each writes what it could not, if there is anything
+     * @param writers each repeats its own failed write, if it has one
      */
     static Chore retryWrites(Vertx vertx, List<Runnable> writers) {
         return new Chore(vertx, Duration.ofSeconds(2), Duration.ofSeconds(2), () -> writers.forEach(Runnable::run));
     }
 
-    /** Releases {@link ExecutablePages} once the start is over, and then what a reader or a reload has brought in. */
+    /**
+     * Returns the chore that releases {@link ExecutablePages} after the start, and then regularly the pages that a
+     * request or a reload has brought in.
+     */
     static Chore releasePages(Vertx vertx) {
         return new Chore(vertx, Duration.ofSeconds(5), Duration.ofMinutes(1), ExecutablePages::release);
     }

@@ -19,16 +19,20 @@ import org.bolabaden.outrider.registry.Stage;
 import org.bolabaden.outrider.stages.Stages;
 import org.jboss.logging.Logger;
 
-/** What HAProxy tells the stages before it: whom it serves when we meet it, and which backends fail users' requests. */
+/**
+ * Feeds HAProxy's state back to the earlier stages: the servers that it uses when Outrider first sees it, and the
+ * backends that fail users' requests.
+ */
 final class HaproxyFeedback implements Stage {
-    // HAProxy answers in a fraction of a millisecond, and nobody at once; what answers later is met by the applier.
+    // HAProxy answers in a fraction of a millisecond, and a missing one fails at once. A slower one is left to the
+    // applier.
     private static final Duration DEADLINE = Duration.ofMillis(250);
     private static final Logger LOG = Logger.getLogger(HaproxyFeedback.class);
 
     private final Supplier<Stages> stages;
     private final ProbeEngine engine;
     private final HaproxyMetrics metrics;
-    private boolean met;
+    private boolean stateRead;
 
     HaproxyFeedback(Supplier<Stages> stages, ProbeEngine engine, HaproxyMetrics metrics) {
         this.stages = stages;
@@ -36,20 +40,23 @@ final class HaproxyFeedback implements Stage {
         this.metrics = metrics;
     }
 
-    /** Meets HAProxy before the first check, which would decide at once over a backend of which nothing is known. */
+    /**
+     * Reads HAProxy's state before the first check, which would otherwise decide at once about a backend that has no
+     * history.
+     */
     @Override
     public void configure(Configuration now) {
-        if (!met) {
-            met = true;
-            now.settings().haproxy().socket().ifPresent(this::meet);
+        if (!stateRead) {
+            stateRead = true;
+            now.settings().haproxy().socket().ifPresent(this::readState);
         }
     }
 
-    private void meet(String socket) {
+    private void readState(String socket) {
         try {
             adopt(ActualState.read(new RuntimeSocket(socket, DEADLINE)));
         } catch (IOException notThere) {
-            // The applier reports it, and meets HAProxy when it comes.
+            // The applier reports a missing HAProxy, and reads its state when it comes.
             LOG.debug("HAProxy does not answer at the start", notThere);
         }
     }
@@ -66,23 +73,27 @@ final class HaproxyFeedback implements Stage {
     }
 
     /**
-     * HAProxy came up after us, with servers that it took from its file as ready: what was planned knew nothing of it.
+     * Adopts the state of a HAProxy that started after Outrider. It took its servers from its file as ready, which the
+     * plans so far did not know.
      *
-     * @return the last plan that is outdated by that; 0: none
+     * @return the number of the last plan that is outdated by this; 0 if none is
      */
     long onFirstSeen(ActualState found) {
-        // It may have started with a file that was being replaced.
+        // HAProxy may have started with a file that was being replaced, so the files are compared again.
         stages.get().outputs().look();
         if (!adopt(found)) {
             return 0;
         }
-        // Before the request: the plan that answers it has a later number.
+        // The number is read before the request for a new plan, so that the new plan has a later one.
         long outdated = stages.get().planned().begun();
         stages.get().planner().replan();
         return outdated;
     }
 
-    /** Users' requests met an error: as many checks as a verdict needs, over one fast interval. */
+    /**
+     * Checks a backend at once after users' requests met an error there: as many checks as a verdict needs, within one
+     * fast interval.
+     */
     void onTrafficErrors(BackendId backend, PassiveCheckSignal signal) {
         NodeSettings.HealthChecks checks = stages.get().settings().healthChecks();
         if (checks.passive()) {

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code outrider run} hands to the stages, which Quarkus makes. The registry is read while Quarkus starts: each takes a
- * third of the time until the first check.
+ * The inputs that {@code outrider run} hands to the stages, which Quarkus creates. The registry is read while Quarkus
+ * starts, since each takes a third of the time until the first check.
  */
 public final class Launch {
     private static final ScopedValue<Launch> CURRENT = ScopedValue.newInstance();
@@ -30,10 +30,10 @@ public final class Launch {
     }
 
     /**
-     * Begins to read, and runs Quarkus meanwhile.
+     * Begins to read the registry, and runs Quarkus meanwhile.
      *
-     * @param force whether to take the files however much of what ran before they take away
-     * @param quarkus makes the stages on this thread
+     * @param force true to accept the files however much of the previous registry they remove
+     * @param quarkus creates the stages on this thread
      */
     public static void run(ConfigurationDirectory files, NodeSettings settings, boolean force, Runnable quarkus) {
         ScopedValue.where(CURRENT, new Launch(files, settings, force)).run(quarkus);
@@ -43,7 +43,7 @@ public final class Launch {
         return CURRENT.get();
     }
 
-    /** Waits for the registry, and keeps it no longer; empty: it is to be read again. */
+    /** Waits for the registry and hands it over once; empty if the caller has to read it again. */
     Optional<LoadedRegistry> takeRegistry() {
         Optional<LoadedRegistry> read = reading == null ? Optional.empty() : reading.join();
         reading = null;
@@ -56,7 +56,7 @@ public final class Launch {
                     files.distribution().flatMap(DistributionSettings::git).isPresent();
             return pulledFirst ? Optional.empty() : Optional.of(files.load(settings));
         } catch (ConfigurationException mistakes) {
-            // The registry's stage meets them too, and knows what to do then.
+            // The registry's stage meets the same mistakes when it reads again, and handles them.
             return Optional.empty();
         }
     }

@@ -28,7 +28,7 @@ import org.eclipse.microprofile.reactive.messaging.OnOverflow;
 @ApplicationScoped
 class PlanLoop {
     static final String PLANS = "plans";
-    // The channel carries nothing until this many have subscribed, and the start fails with any other number.
+    // The channel carries nothing until this many appliers have subscribed, and the start fails with any other number.
     private static final int APPLIERS = 2;
 
     private final Emitter<PlanUpdate> plans;
@@ -63,7 +63,7 @@ class PlanLoop {
         PlanUpdate update = made.change();
         LatestPlan planned = stages.planned();
         if (update.byTime() && planned.get().filter(update::sameAs).isPresent()) {
-            // Time went by and changed nothing: proxies and files are asked for nothing.
+            // A plan that only the passing of time caused, and that changes nothing, is not sent to the appliers.
             return;
         }
         stages.otlp().ifPresent(export -> export.planned(update.plan().sequence(), update.lookedAt()));
@@ -72,7 +72,10 @@ class PlanLoop {
         planned.set(update);
     }
 
-    /** Returns when both appliers have the plan. One that fails does not keep it from the other. */
+    /**
+     * Publishes a plan, and returns when both appliers have it. A failure of one applier does not keep it from the
+     * other.
+     */
     private void publish(PlanUpdate update) {
         CompletableFuture<Throwable> refused = new CompletableFuture<>();
         plans.send(Message.of(update).withNack(fault -> {
@@ -84,7 +87,7 @@ class PlanLoop {
         }
     }
 
-    /** Makes no more plans because of time. */
+    /** Stops the planner, so that it makes no more scheduled plans. */
     void stop() {
         stages.planner().close();
     }

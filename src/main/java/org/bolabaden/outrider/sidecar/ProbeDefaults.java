@@ -10,16 +10,16 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Section;
 
-/** How every engine of this program is set: in the sidecar, and in commands that check once. */
+/** The settings of every probe engine, both in the sidecar and in commands that check once. */
 public final class ProbeDefaults {
     private ProbeDefaults() {}
 
     /**
-     * The settings.
+     * Returns the settings of a probe engine.
      *
-     * @param node who this node is
-     * @param registry tells which services are known by host name; asked when backends are handed over
-     * @param addresses which ones of a name may be connected to
+     * @param node this node's name
+     * @param registry tells which services are known by host name; it is asked when backends are handed over
+     * @param addresses decides which addresses of a name may be connected to
      */
     public static ProbeSettings settings(
             NodeName node, Supplier<Registry> registry, int maxConcurrent, AddressRule addresses) {
@@ -38,7 +38,8 @@ public final class ProbeDefaults {
     private static SSLContext systemTrust() {
         try {
             SSLContext trust = SSLContext.getDefault();
-            // A resumed session is not verified again, so that an expired certificate would pass for a day.
+            // TLS sessions are kept for only a minute. A resumed session is not verified again, so an expired
+            // certificate would otherwise pass for a day.
             trust.getClientSessionContext().setSessionTimeout(60);
             return trust;
         } catch (NoSuchAlgorithmException missing) {

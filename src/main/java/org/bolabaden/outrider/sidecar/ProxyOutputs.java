@@ -34,14 +34,14 @@ import org.bolabaden.outrider.render.Renderer;
 import org.bolabaden.outrider.traefik.DynamicConfigurationCheck;
 import org.bolabaden.outrider.traefik.RunningTraefik;
 
-/** How outputs are made, the same in the sidecar and in commands. */
+/** Sets up the {@link Outputs} with the same checks for the sidecar and for commands. */
 public final class ProxyOutputs {
-    // 3.x answers a reload once the new worker has started.
+    // The master's deadline is that of a whole reload, since HAProxy 3.x answers only once the new worker has started.
     private static final Duration MASTER_DEADLINE = HaproxyReload.DEFAULT_LIMIT;
 
     private ProxyOutputs() {}
 
-    /** Of the sidecar. */
+    /** Returns the outputs for the sidecar. */
     public static Outputs outputs(
             NodeSettings settings,
             Optional<RuntimeApplier> applier,
@@ -86,25 +86,28 @@ public final class ProxyOutputs {
                 metrics);
     }
 
-    /** Of a command. */
+    /** Returns the outputs for a command, which has no metrics and no runtime applier. */
     public static Outputs outputs(NodeSettings settings, EventSink events, RunningTraefik traefik) {
-        MeterRegistry nobody = new SimpleMeterRegistry();
+        MeterRegistry unread = new SimpleMeterRegistry();
         return endingWithUs(outputs(
                 settings,
                 Optional.empty(),
                 events,
-                new RenderMetrics(nobody),
-                new HaproxyMetrics(nobody, plan -> {}),
+                new RenderMetrics(unread),
+                new HaproxyMetrics(unread, plan -> {}),
                 traefik));
     }
 
-    /** A command that is stopped leaves none of the users' commands behind; the sidecar has a shutdown of its own. */
+    /** Makes a stopped command kill the user's commands that it started. The sidecar has a shutdown of its own. */
     private static Outputs endingWithUs(Outputs outputs) {
         Runtime.getRuntime().addShutdownHook(new Thread(outputs::close, "outputs-close"));
         return outputs;
     }
 
-    /** Of a check on a machine that may lack what the files are for: without HAProxy its files go unjudged. */
+    /**
+     * Returns the outputs for {@code lint}, on a machine that may lack the proxies. Without HAProxy its files are not
+     * checked.
+     */
     public static Outputs forLint(NodeSettings settings, RunningTraefik traefik) {
         Commands commands = new Commands();
         ConfigurationCheck haproxy = configurationCheck(settings, commands);

@@ -6,7 +6,10 @@ import org.bolabaden.outrider.sentinel.ServiceUpdate;
 import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
-/** Takes what sentinels and Redis servers say from the channel {@code sentinel-signals} to the stage. */
+/**
+ * Passes the messages of Sentinels and Redis servers from the channel {@code sentinel-signals} to the stage that finds
+ * primaries.
+ */
 @ApplicationScoped
 class SentinelSignals {
     private final Stages stages;
@@ -15,7 +18,7 @@ class SentinelSignals {
         this.stages = stages;
     }
 
-    // Without the second annotation each signal would be handed to a worker, which costs more than taking it.
+    // Without @NonBlocking each signal would be handed to a worker, which costs more than processing it.
     @Incoming("sentinel-signals")
     @NonBlocking
     void heard(ServiceUpdate signal) {

@@ -27,7 +27,7 @@ class Sidecar {
     private final MeterRegistry meters;
     private final Listener listener;
     private Optional<AgentCheck> agentCheck = Optional.empty();
-    private Optional<ThreadWatchdog> vitals = Optional.empty();
+    private Optional<ThreadWatchdog> watchdog = Optional.empty();
     private Optional<SystemdNotify> systemd = Optional.empty();
 
     Sidecar(
@@ -52,13 +52,13 @@ class Sidecar {
         try {
             listener.open();
         } catch (IOException refused) {
-            // Nobody tells us to stop after a start that failed.
+            // Quarkus sends no shutdown event after a failed start, so the planner is stopped here.
             planning.stop();
             throw refused;
         }
         agentCheck = stages.settings().api().agentCheck().map(listen -> AgentCheck.start(vertx, listen, stages));
         ThreadWatchdog watch = new ThreadWatchdog(stages, Map.of("vert.x-eventloop", web, StageLoop.EVENT_LOOP, vertx));
-        vitals = Optional.of(watch);
+        watchdog = Optional.of(watch);
         Gauge.builder("outrider.threads.stuck", watch, now -> now.faults().size())
                 .description("Threads of this sidecar that stand still.")
                 .register(meters);
@@ -67,7 +67,7 @@ class Sidecar {
 
     void stop(@Observes ShutdownEvent event) {
         systemd.ifPresent(SystemdNotify::close);
-        vitals.ifPresent(ThreadWatchdog::close);
+        watchdog.ifPresent(ThreadWatchdog::close);
         agentCheck.ifPresent(AgentCheck::close);
         listener.close();
         planning.stop();

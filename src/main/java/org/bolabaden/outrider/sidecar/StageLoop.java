@@ -13,18 +13,18 @@ import jakarta.inject.Singleton;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The event loop and the workers of the stages: sentinels, peers, their store. Quarkus' own are left to the HTTP interface,
- * so that whoever reads there, however many and however slowly, has nothing in common with what decides.
+ * Provides the event loop and the workers of the stages: Sentinels, peers and their store. Quarkus' own are left to the
+ * HTTP interface, so that its clients, however many and however slow, share no thread with the stages that decide.
  */
 @Dependent
 class StageLoop {
-    /** What {@link Vertx} is to be injected by. */
+    /** The identifier by which the stages' {@link Vertx} is injected. */
     static final String NAME = "stages";
 
-    /** What its thread is called. */
+    /** The name of the event loop's thread. */
     static final String EVENT_LOOP = "stages-eventloop";
 
-    // Peers' answers are read and state files written there: a few at once, each for milliseconds.
+    // The workers parse peers' answers and write state files: a few at once, each for milliseconds.
     private static final int WORKERS = 4;
     private static final int INTERNAL = 2;
 
@@ -35,7 +35,7 @@ class StageLoop {
         return new VertxBuilder(options()).threadFactory(new Threads()).init().vertx();
     }
 
-    /** Named after what they are for. */
+    /** Names the threads {@code stages-…}, to tell them from those of Quarkus. */
     private record Threads() implements VertxThreadFactory {
         @Override
         public VertxThread newVertxThread(Runnable work, String name, boolean worker, long longest, TimeUnit unit) {
@@ -49,7 +49,7 @@ class StageLoop {
                 .setEventLoopPoolSize(1)
                 .setWorkerPoolSize(WORKERS)
                 .setInternalBlockingPoolSize(INTERNAL)
-                // Which thread stands still is told by Vitals.
+                // ThreadWatchdog reports blocked threads, so Vert.x hardly needs to look.
                 .setBlockedThreadCheckInterval(1)
                 .setBlockedThreadCheckIntervalUnit(TimeUnit.HOURS)
                 .setFileSystemOptions(

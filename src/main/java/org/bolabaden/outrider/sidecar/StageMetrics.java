@@ -18,11 +18,14 @@ import org.bolabaden.outrider.registry.running.RegistryMetrics;
 import org.bolabaden.outrider.stages.Stages;
 import org.bolabaden.outrider.traefik.TraefikMetrics;
 
-/** What the stages count. */
+/** Registers the metrics of the stages. */
 final class StageMetrics {
     private StageMetrics() {}
 
-    /** The series of backends and services. They are too many to keep as meters, and are written while they are read. */
+    /**
+     * Returns the metric series of backends and services. They are too many to keep as meters, so they are written at
+     * each scrape.
+     */
     static List<MetricsWriter.Source> series(Stages stages, TraefikMetrics traefik) {
         return Stream.concat(
                         stages.haproxy().stream().map(haproxy -> haproxy.series(stages::plan)),
@@ -49,7 +52,7 @@ final class StageMetrics {
         return meters;
     }
 
-    /** The meters that are always there. */
+    /** Registers the meters that always exist. */
     static void register(Stages stages, ProbeEngine engine, MeterRegistry meters) {
         RegistryMetrics.register(stages.registry(), meters);
         Gauge.builder(

@@ -8,24 +8,24 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.stages.Stages;
 import org.bolabaden.outrider.systemd.SystemdNotify;
 
-/** What systemd is told of this sidecar, when it is one of its services. */
+/** Reports this sidecar's readiness, health and status to systemd, if it runs as a systemd service. */
 final class SystemdNotifier implements SystemdNotify.Service {
-    // As long as the first files wait for backends that do not answer.
+    // Readiness waits at most this long for the first checks of backends that do not answer.
     private static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
 
     private final Stages stages;
-    private final ThreadWatchdog vitals;
+    private final ThreadWatchdog watchdog;
     private final long began = System.nanoTime();
 
-    private SystemdNotifier(Stages stages, ThreadWatchdog vitals) {
+    private SystemdNotifier(Stages stages, ThreadWatchdog watchdog) {
         this.stages = stages;
-        this.vitals = vitals;
+        this.watchdog = watchdog;
     }
 
-    static Optional<SystemdNotify> start(Stages stages, ThreadWatchdog vitals) {
+    static Optional<SystemdNotify> start(Stages stages, ThreadWatchdog watchdog) {
         return SystemdNotify.start(
                 System.getenv(),
-                new SystemdNotifier(stages, vitals),
+                new SystemdNotifier(stages, watchdog),
                 fault ->
                         stages.events().emit(Event.warn("systemd_notify_failed").reason(fault)));
     }
@@ -42,7 +42,7 @@ final class SystemdNotifier implements SystemdNotify.Service {
 
     @Override
     public Optional<String> fault() {
-        return vitals.faults().entrySet().stream()
+        return watchdog.faults().entrySet().stream()
                 .findFirst()
                 .map(entry -> "thread " + entry.getKey() + " " + entry.getValue());
     }

@@ -11,13 +11,13 @@ import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.stages.Stages;
 
 /**
- * Looks once a second whether our own threads work, on a thread that does nothing else, and tells of each that stands still
- * and of its going on. What it finds decides over systemd's watchdog.
+ * Checks once a second that Outrider's own threads work, on a thread that does nothing else. It reports each thread
+ * that is stuck, and its recovery. Its findings decide whether systemd's watchdog is fed.
  */
 final class ThreadWatchdog implements AutoCloseable {
     private static final Duration PACE = Duration.ofSeconds(1);
-    // A loop that is only busy answers within milliseconds, one that loads its classes on a busy machine within
-    // seconds.
+    // An event loop that is only busy answers within milliseconds, and one that loads its classes on a busy machine
+    // within seconds.
     private static final Duration LOOP = Duration.ofSeconds(5);
     private static final Duration OWN = Duration.ofSeconds(10);
     private static final String PROBE_LOOP = "probe";
@@ -27,10 +27,10 @@ final class ThreadWatchdog implements AutoCloseable {
     private final Worker worker;
     private volatile Map<String, String> stuck = Map.of();
 
-    // Of the thread.
+    // Only the watchdog's thread uses this field.
     private Map<String, String> suspected = Map.of();
 
-    /** A loop has no pulse: it is asked to do something. */
+    /** Watches an event loop. A loop has no heartbeat of its own, so it is given a task and must run it in time. */
     private static final class EventLoop {
         private final String name;
         private final Vertx vertx;
@@ -55,9 +55,9 @@ final class ThreadWatchdog implements AutoCloseable {
     }
 
     /**
-     * Begins.
+     * Starts the watchdog.
      *
-     * @param loops event loops, each by what it is called when it stands still
+     * @param loops the event loops, each by the name under which it is reported when stuck
      */
     ThreadWatchdog(Stages stages, Map<String, Vertx> loops) {
         this.stages = stages;
@@ -75,7 +75,7 @@ final class ThreadWatchdog implements AutoCloseable {
         worker.start();
     }
 
-    /** The threads that stand still, each with how. Never blocks; any thread. */
+    /** Returns the stuck threads, each with a description. Thread-safe, and never blocks. */
     Map<String, String> faults() {
         return worker.heartbeat()
                 .fault(System.nanoTime())
@@ -93,16 +93,17 @@ final class ThreadWatchdog implements AutoCloseable {
                 found.put(loop.name, "has not answered for " + LOOP.toSeconds() + " s");
             }
         }
-        // Twice: after a machine was suspended, all of them seem to have stood still.
+        // A thread counts as stuck only when it is found so twice, because after a suspension of the machine all
+        // threads seem stuck.
         Map<String, String> now = new TreeMap<>(found);
         now.keySet().retainAll(suspected.keySet());
         suspected = found;
-        tell(stuck, now);
+        reportChanges(stuck, now);
         stuck = Map.copyOf(now);
         return PACE;
     }
 
-    private void tell(Map<String, String> before, Map<String, String> now) {
+    private void reportChanges(Map<String, String> before, Map<String, String> now) {
         now.forEach((name, how) -> {
             if (!before.containsKey(name)) {
                 stages.events().emit(Event.error("thread_stuck").reason("thread " + name + " " + how));

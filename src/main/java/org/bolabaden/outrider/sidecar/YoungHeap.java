@@ -6,11 +6,11 @@ import org.bolabaden.outrider.registry.Stage;
 import org.graalvm.nativeimage.RuntimeOptions;
 
 /**
- * Fits the native executable's heap for new objects to the registry, once the start with its garbage is over. It is resident
- * whole, so that a small registry gets 1 % of the heap; but each collection of it looks through all that is old, which with
- * 5,000 services was half of all time.
+ * Sizes the native executable's young generation for the registry, once the start and its garbage are over. The young
+ * generation is fully resident, so a small registry gets 1 % of the heap. But each collection of it scans all old
+ * objects, which with 5,000 services took half of all time.
  *
- * <p>By the share, since the size cannot be changed after the start. An {@code -Xmn} goes before it.
+ * <p>It is set as a share, since the size cannot be changed after the start. An {@code -Xmn} overrides it.
  */
 final class YoungHeap implements Stage {
     private static final long LEAST_BYTES = 3 << 20;

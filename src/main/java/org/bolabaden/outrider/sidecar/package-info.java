@@ -1,6 +1,6 @@
 /**
- * What {@code outrider run} is made of: which stages there are, who hears whom, and what an operator may ask of them. It decides
- * nothing itself.
+ * Wires {@code outrider run}: it creates the stages, connects them to each other, and offers them to the operator's
+ * requests. It decides nothing itself.
  */
 @NullMarked
 package org.bolabaden.outrider.sidecar;

@@ -49,7 +49,7 @@ final class ApiHealth {
         clear();
     }
 
-    /** Forgets all failures. */
+    /** Forgets all failed polls of Traefik's API. */
     void clear() {
         failures = 0;
         refusalReported = false;

@@ -25,7 +25,8 @@ import org.bolabaden.outrider.registry.NodeSettings;
  * are tried in turn. The time during which Traefik is absent does not count.
  */
 final class ApiRouter {
-    // Traefik waits for 2 s before it takes a directory that changes again.
+    // The time that Traefik gets to load the router file. It waits for 2 s before it reads a directory that has changed
+    // again.
     static final Duration PATIENCE = Duration.ofSeconds(6);
 
     private static final List<String> USUAL_ENTRY_POINTS = List.of("websecure", "https", "web", "http");
@@ -84,7 +85,7 @@ final class ApiRouter {
                 : USUAL_ENTRY_POINTS.stream().skip(attempt - 2L).findFirst();
     }
 
-    /** Notes that Traefik runs and does not have the router. */
+    /** Notes that Traefik runs and has not loaded Outrider's router to the API. */
     void ignored() {
         long now = System.nanoTime();
         long since = ignoredSince.orElse(now);
@@ -93,7 +94,7 @@ final class ApiRouter {
         attempt = Math.min(attempt + (over ? 1 : 0), USUAL_ENTRY_POINTS.size() + 2);
     }
 
-    /** Notes that Traefik has the router, or is absent. */
+    /** Notes that Traefik has loaded Outrider's router to the API, or is absent. */
     void notIgnored() {
         ignoredSince = Optional.empty();
     }
@@ -128,7 +129,7 @@ final class ApiRouter {
                 try {
                     Files.setAttribute(pending.path(), "unix:gid", Files.getAttribute(rendered, "unix:gid"));
                 } catch (FileSystemException notMember) {
-                    // The file keeps Outrider's own group.
+                    // Outrider is no member of the rendered file's group, so the new file keeps Outrider's own.
                 }
             }
             if (!open) {

@@ -25,7 +25,10 @@ final class ApiRouterFile {
     /** The status of a Traefik whose API is switched off: a second router then takes the host to {@code noop@internal}. */
     static final int API_OFF = 418;
 
-    /** The status for a client on another machine. Logins and address lists do not use it. */
+    /**
+     * The status with which the API's router refuses a client on another machine. Logins and address lists do not use
+     * it.
+     */
     static final int NOT_LOCAL = 412;
 
     private ApiRouterFile() {}

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.registry.NodeSettings;
  * answered last is asked first. Not thread-safe.
  */
 final class ApiSearch {
-    // Where Traefik answers with `api: {insecure: true}` and nothing else.
+    // The address of Traefik's API if its settings have only `api: {insecure: true}`.
     private static final URI USUAL = URI.create("http://127.0.0.1:8080");
 
     private final OwnWayToApi own = new OwnWayToApi();
@@ -77,7 +77,8 @@ final class ApiSearch {
         boolean guess = edge.isPresent() && configured(settings).isEmpty();
         List<String> faults = new ArrayList<>();
         triedOwn = false;
-        // A guessed place that never answered says nothing about Traefik.
+        // Only a configured address, or one that has answered before, can show that Traefik is down. A guessed one
+        // cannot.
         boolean silent = !named.isEmpty() || answering.isPresent();
         for (TraefikApi api :
                 places(guess ? Stream.concat(named.stream(), Stream.of(USUAL)).toList() : named)) {
@@ -127,7 +128,8 @@ final class ApiSearch {
             return read;
         } catch (IOException failed) {
             api.disconnect();
-            // Outrider's own router is searched anew, at the pace that its failure allows.
+            // After a failure, the way through Outrider's own router is searched anew, at the pace that the failure
+            // allows.
             answering = answering.filter(last -> !last.isOwnRouter());
             throw failed;
         }

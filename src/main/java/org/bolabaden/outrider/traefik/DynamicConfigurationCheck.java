@@ -167,7 +167,7 @@ public final class DynamicConfigurationCheck implements OutputCheck {
         duplicates(file, new Definitions(siblings.files(), true), findings);
     }
 
-    /** Routers that others name as their parent need no service. */
+    /** Returns the routers that other routers name as their parent. These need no service. */
     private static Set<String> parents(List<ProvidedFile> files) {
         Set<String> parents = new HashSet<>();
         files.forEach(file -> HttpCheck.each(

@@ -15,7 +15,8 @@ public final class OrderRouters {
     static final String NAME = "outrider-orders.yaml";
 
     private static final RouterFile FILE = new RouterFile(NAME);
-    // Above any router that a label is likely to have, and within what Traefik allows on every machine.
+    // The priority of the order routers: above any that a label is likely to have, and within what Traefik allows on
+    // every machine.
     private static final int PRIORITY = 2_000_000_000;
 
     private OrderRouters() {}
@@ -36,9 +37,10 @@ public final class OrderRouters {
     }
 
     /**
-     * The second router is for an entry point that redirects everything to HTTPS. Neither names its hosts by {@code Host}: Traefik would
-     * drop the TLS options of a host's own router when another one has other options, and would ask its resolver for a certificate. A
-     * plain name in {@code HostRegexp} is read by both syntaxes of rules.
+     * Returns the file with two routers. The second is for an entry point that redirects everything to HTTPS. Neither
+     * names its hosts by {@code Host}: Traefik would drop the TLS options of a host's own router when another one has
+     * other options, and would ask its resolver for a certificate. A plain name in {@code HostRegexp} is read by both
+     * syntaxes of rules.
      */
     private static String text(NodeSettings.Traefik traefik, Collection<String> names, Endpoint listener) {
         String hosts = names.stream().map(name -> "HostRegexp(`" + name + "`)").collect(Collectors.joining(" || "));

@@ -15,11 +15,11 @@ import org.bolabaden.outrider.traefik.ApiConnection.Way;
 
 /** Reaches the API of a Traefik that has only {@code api: {}}, through a router of Outrider's own. Not thread-safe. */
 final class OwnWayToApi {
-    // A login or a ban list counts refused requests, so they are not repeated every second.
+    // The pause after a refused request. A login or a ban list counts refusals, so they are not repeated every second.
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(15);
 
-    // A Traefik that is starting ends handshakes for a moment. One that passes TLS through to a stopped container does
-    // so for good.
+    // A starting Traefik ends handshakes for a few polls. One that passes TLS through to a stopped container does so
+    // for good.
     private static final int STARTING_POLLS = 5;
 
     private final ApiKey key = ApiKey.random();
@@ -78,7 +78,8 @@ final class OwnWayToApi {
                 return found.get();
             }
         }
-        // The next Traefik may be an earlier release.
+        // The key for the access log is taken out again, because the next Traefik may be an earlier release that does
+        // not know it.
         router.unlogged(false);
         IOException failure = judge(failures, ways, refused);
         unfinishedHandshakes = failures.getFirst() instanceof ConnectException ? 0 : unfinishedHandshakes + 1;

@@ -144,8 +144,9 @@ public record PassedRouters(
     }
 
     /**
-     * The host stands in a pattern, since Traefik gives a name in {@code Host} to no TCP router. The rule names another host besides, since a
-     * rule without any takes the connections of {@code HostSNI(`*`)}.
+     * Returns a router that answers 421. Its host is written as a pattern, since Traefik gives a name in {@code Host}
+     * to no TCP router. The rule names another host besides, since a rule without any takes the connections of
+     * {@code HostSNI(`*`)}.
      */
     private String router(Misdirected router) {
         return """

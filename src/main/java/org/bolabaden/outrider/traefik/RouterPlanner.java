@@ -293,7 +293,10 @@ final class RouterPlanner {
         return new OfService(false, false, false, refused ? TraefikRouters.ABOVE_LABELS : 0, List.of(), List.of());
     }
 
-    /** Without the API, a remembered router from labels may well be there. */
+    /**
+     * Returns true if a remembered router is known to be gone. Without the API, a router from labels may well still be
+     * there.
+     */
     private boolean isGone(ForeignRouter router) {
         return !router.present() && (existing.all() || router.name().endsWith("@" + FileAdapter.PROVIDER));
     }

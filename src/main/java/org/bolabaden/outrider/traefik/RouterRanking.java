@@ -46,7 +46,7 @@ record RouterRanking(
         return isGuarded() && !service.site().reach().paths().isEmpty();
     }
 
-    /** Ranks routers whose rule has that length. */
+    /** Returns the rank of the service's routers, whose rule has that length. */
     Rank rank(int length) {
         if (guardsPaths()) {
             present()

@@ -40,9 +40,11 @@ public final class RunningTraefik implements TraefikBeside {
      */
     public static final String ROUTER_NOT_WRITTEN = ApiRouterFile.NAME + " cannot be written";
 
-    // Without this wait the first file would be written as if Traefik had no other routers.
+    // The first rendering waits this long for Traefik's files. Otherwise it would be written as if Traefik had no other
+    // routers.
     private static final Duration FIRST_READ = Duration.ofSeconds(3);
-    // Traefik takes some seconds to load Outrider's own router to its API.
+    // The first rendering waits this long for the API, since Traefik takes some seconds to load Outrider's own router
+    // to it.
     private static final Duration FIRST_ANSWER = ApiRouter.PATIENCE.plusSeconds(4);
 
     private final Supplier<NodeSettings> settings;
@@ -191,7 +193,10 @@ public final class RunningTraefik implements TraefikBeside {
         return decision;
     }
 
-    /** While the API is silent, the entry point has the TLS options that it had. Without any way to the API they would never be corrected. */
+    /**
+     * Returns the entry points' settings. While the API is silent, the HTTPS entry point keeps its remembered TLS
+     * options, unless there is no way to the API that could ever correct them.
+     */
     private Entrances entrances(Question question) {
         NodeSettings configured = question.settings();
         boolean asked = configured.discovery().isPresent()

@@ -184,7 +184,10 @@ public final class TraefikPoller implements Stage {
                 || reader.mayHaveChanged(now.settings());
     }
 
-    /** The planner comes first: a fault in discovery must not hide a login from it. */
+    /**
+     * Reads Traefik and publishes the result. The planner gets it first, so that a fault in discovery cannot hide a
+     * login from it.
+     */
     private void readAndPublish(Configuration now) {
         URI edge = edge(now);
         reader.read(now.settings(), Optional.of(edge), true);
@@ -207,7 +210,7 @@ public final class TraefikPoller implements Stage {
         return settings.templates().stream().anyMatch(template -> Proxy.of(template) == Proxy.TRAEFIK);
     }
 
-    /** A node that reads Docker may have discovery without a Traefik. */
+    /** Returns true if discovery reads Traefik. A node that reads Docker may have discovery without a Traefik. */
     private static boolean discovers(NodeSettings settings) {
         return settings.discovery()
                 .filter(wanted -> wanted.docker().isEmpty()

@@ -13,7 +13,7 @@ sealed interface Value {
     /** The line on which the value begins, counted from 1. */
     int line();
 
-    /** The value for a message. */
+    /** Describes the value for an error message. */
     default String shown() {
         return switch (this) {
             case Scalar scalar -> QuotableText.name(scalar.text());
@@ -92,7 +92,7 @@ sealed interface Value {
         }
     }
 
-    /** One key's line and value. */
+    /** The line number and the value of one key in a mapping. */
     record Entry(int line, Value value) {}
 
     private static List<Value> asList(Value value) {

@@ -78,7 +78,10 @@ final class LeaseKeeper {
         return last.map(made -> made.outcome().names()).orElse(List.of());
     }
 
-    /** A router file without its leases has routers that this process knows nothing of. Traefik must drop them before the first grant. */
+    /**
+     * Returns true while Traefik must still drop the routers of a file whose leases were lost. This process knows
+     * nothing of these routers, so it grants no lease until then.
+     */
     private boolean isPurging(List<NodeSettings.Template> templates) throws IOException {
         if (!begun && stored.leases().serial() == 0 && PassedRouters.passesOn(templates)) {
             PassedRouters.keep(templates, Optional.empty());

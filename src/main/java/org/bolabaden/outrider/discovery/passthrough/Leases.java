@@ -82,7 +82,10 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
                 : new Leases(step, nextAsked, nextEnding, nextGranted, ended.isEmpty() ? retired : step);
     }
 
-    /** After the state was lost, only a report with a newer serial ends the grants that this node had before. */
+    /**
+     * Returns true if a peer has granted this node a lease with a later serial than this node's. That happens after the
+     * state was lost, and only a report with a newer serial ends such grants.
+     */
     private boolean isBehindOwnGrants(Input input) {
         return input.heard().values().stream()
                 .flatMap(theirs -> theirs.granted.stream())

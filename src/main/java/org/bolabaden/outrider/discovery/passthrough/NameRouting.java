@@ -15,7 +15,10 @@ import org.bolabaden.outrider.traefik.PassedRouters;
  */
 record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, PortProofs.Known ways) {
 
-    /** The first owner that answers. If none does, the first one is kept: it may be back before the next check. */
+    /**
+     * Returns the owner that gets the connections: the first one that answers. If none does, the first is kept, since
+     * it may be back before the next check.
+     */
     private Optional<Claimant> target() {
         List<Claimant> usable = choice.wanted().stream()
                 .filter(owner -> granted.contains(owner.node()) && isIn(ways.proven(), owner))
@@ -30,7 +33,10 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
         return owner.way().filter(set::contains).isPresent();
     }
 
-    /** The claim that this node stands in for. A container of its own that seems down keeps the name until a twin can have it. */
+    /**
+     * Returns the other node's claim that this node stands in for. A local container that seems down keeps the name
+     * until a twin can take it.
+     */
     private Optional<Claimant> foreign() {
         return choice.own().isPresent()
                 ? target()
@@ -62,7 +68,10 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
                 target().flatMap(Claimant::way).map(PortProofs.Way::address));
     }
 
-    /** An HTTP router outranks all TCP routers, and a twin outranks this node's router that yields to it. */
+    /**
+     * Returns the priority that the claim counts with. An HTTP router outranks all TCP routers, and a twin outranks
+     * this node's router that yields to it.
+     */
     private int rank(NameClaim claim) {
         return claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE || choice.own().isPresent()
                 ? Integer.MAX_VALUE

@@ -50,7 +50,7 @@ public final class PassThrough implements AutoCloseable {
         this.checks = new PassChecks(keeper.stored().proven(), changed, events);
     }
 
-    /** Takes this node's names, on the poller's thread. */
+    /** Takes the names that this node's Traefik claims. Runs on the poller's thread. */
     public void take(OwnNames own) {
         claims = ages.of(own.claims(), clock.instant());
         udpDue = true;

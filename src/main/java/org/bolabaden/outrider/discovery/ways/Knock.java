@@ -35,7 +35,7 @@ public final class Knock {
         HTTP,
         /** The connection was closed without an answer. */
         CLOSED,
-        /** There was no connection, or no answer in time. */
+        /** The proxy took no connection, or did not answer in time. */
         NONE
     }
 
@@ -107,7 +107,7 @@ public final class Knock {
             socket.getOutputStream().write(question);
             // Every TLS answer ends the handshake, so this read ends even if the answer is short.
             beginning = socket.getInputStream().readNBytes(STATUS_LINE);
-            // Unread bytes would reset the connection, and Traefik logs that.
+            // The rest of the answer is read, because unread bytes would reset the connection and Traefik logs that.
             socket.shutdownOutput();
             var _ = socket.getInputStream().readNBytes(1 << 16);
         } catch (SocketException reset) {

@@ -24,7 +24,7 @@ public final class ListenerProofs {
     private static final Duration BETWEEN_PINGS = Duration.ofSeconds(1);
     private static final Duration BETWEEN_TRAEFIK_LOOKS = Duration.ofMinutes(5);
     private static final Duration QUICKLY = Duration.ofMillis(200);
-    // HAProxy and Traefik need a moment for their new files, which is no fault.
+    // A failed proof is reported only after this time, since HAProxy and Traefik need a moment for their new files.
     private static final Duration SETTLING = Duration.ofSeconds(10);
     private static final Duration SLOWLY = Duration.ofSeconds(10);
 
@@ -79,7 +79,7 @@ public final class ListenerProofs {
                 .forEach(door -> fault(question, door).ifPresentOrElse(why -> failed(door, why), () -> passed(door)));
     }
 
-    /** Why the ways that were proven hold no longer. */
+    /** Returns why the proven ways through HAProxy no longer hold; empty if they do. */
     private Optional<String> lost(Question question) {
         long now = System.nanoTime();
         if (through.isEmpty() || now - pinged < BETWEEN_PINGS.toNanos()) {

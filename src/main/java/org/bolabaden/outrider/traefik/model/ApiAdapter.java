@@ -54,7 +54,8 @@ public final class ApiAdapter {
                                         .map(Origin::name)
                                         .orElse(name),
                                 router,
-                                // The API fills in the syntax of every router that is in the old one.
+                                // A router without a ruleSyntax is read as Traefik 3, since the API fills in the syntax
+                                // of every router in the old one.
                                 Rule.Syntax.V3)),
                 named(lists.services(), (name, service) -> new TraefikService(protocol, name, service)),
                 named(lists.middlewares(), (name, middleware) -> new Middleware(protocol, name, middleware)));

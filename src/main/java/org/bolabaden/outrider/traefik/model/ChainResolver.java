@@ -81,7 +81,7 @@ public final class ChainResolver {
             return;
         }
         if (before.services().size() >= DEEPEST || found.size() >= MOST_PASSAGES) {
-            // The service may have middlewares that are not followed.
+            // The service at the limit may have middlewares that are not followed, so an unknown one stands for them.
             found.add(before.with(TraefikService.unknown(protocol, name))
                     .with(List.of(new Step(Middleware.unknown(protocol, name), Source.SERVICE, name, name))));
             return;

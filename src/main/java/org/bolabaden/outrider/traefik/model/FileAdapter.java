@@ -21,7 +21,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * the middleware {@link #UNSEEN}.
  */
 public final class FileAdapter {
-    /** The provider's name. */
+    /** The name of Traefik's file provider. */
     public static final String PROVIDER = "file";
 
     /** Stands for the middlewares of a router that could not be read. */

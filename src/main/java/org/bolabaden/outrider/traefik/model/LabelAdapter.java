@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** Makes a configuration of one container's labels. It adds none of Traefik's defaults, such as the default rule. */
 public final class LabelAdapter {
-    /** The provider's name. */
+    /** The name of Traefik's Docker provider. */
     public static final String PROVIDER = "docker";
 
     // No label of Traefik has this many dot-separated keys.

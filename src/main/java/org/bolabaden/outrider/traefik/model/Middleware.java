@@ -42,7 +42,7 @@ public record Middleware(Protocol protocol, String name, KeyTree definition) imp
         return kinds.size() == 1 ? kinds.getFirst().toLowerCase(Locale.ROOT) : UNKNOWN;
     }
 
-    /** The keys below the type, such as {@code sourceRange}. */
+    /** The middleware's settings: the keys below its type, such as {@code sourceRange}. */
     public KeyTree settings() {
         return definition.at(type());
     }

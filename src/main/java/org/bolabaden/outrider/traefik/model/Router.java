@@ -54,7 +54,9 @@ public record Router(Protocol protocol, String name, String shortName, KeyTree d
         return set == 0 ? ruleText().length() : Math.clamp(set, Integer.MIN_VALUE / 2, Integer.MAX_VALUE / 2);
     }
 
-    /** The entry points. Empty for a child router; in files and labels, empty also stands for the default ones. */
+    /**
+     * The router's entry points. Empty for a child router; in files and labels, empty also stands for the default ones.
+     */
     public List<String> entryPoints() {
         return definition.at("entryPoints").texts();
     }

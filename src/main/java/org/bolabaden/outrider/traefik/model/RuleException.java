@@ -5,7 +5,7 @@ import org.bolabaden.outrider.observe.PrintableText;
 /** Thrown for a text that cannot be read as a rule. The message says why. */
 public final class RuleException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
-    // A message may quote a part of the rule, which can be of any length.
+    // Messages are cut at this length, since they may quote a part of the rule, which can be of any length.
     private static final int LONGEST = 300;
 
     RuleException(String message) {

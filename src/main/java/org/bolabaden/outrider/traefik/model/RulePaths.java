@@ -31,7 +31,7 @@ final class RulePaths {
         return parts.stream().map(part -> answer(part, host, path));
     }
 
-    /** Prefers a path that is certainly taken to one that is perhaps taken. */
+    /** Finds a path that the rule takes, preferring one that is certainly taken to one that is perhaps taken. */
     static Optional<String> example(Rule rule, String host) {
         List<String> paths = Stream.concat(
                         Stream.of("/", UNUSED_PATH),

@@ -18,7 +18,7 @@ public sealed interface Shape {
         }
     }
 
-    /** A mapping from names that the user gives. */
+    /** A mapping whose keys are names that the user chooses. */
     record Named(Shape each) implements Shape {}
 
     /** A list of mappings. */
