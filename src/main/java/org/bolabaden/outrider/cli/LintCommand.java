@@ -29,6 +29,7 @@ import org.bolabaden.outrider.registry.load.ConfigurationWarnings;
 import org.bolabaden.outrider.registry.load.ListenAdvice;
 import org.bolabaden.outrider.registry.load.NodeAdvice;
 import org.bolabaden.outrider.registry.load.SecretPaths;
+import org.bolabaden.outrider.registry.load.UnreadRegistry;
 import org.bolabaden.outrider.registry.running.RegistryHistory;
 import org.bolabaden.outrider.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.render.LoginFile;
@@ -128,6 +129,7 @@ final class LintCommand extends JsonCommand {
                         .toList());
         warn(ConfigurationWarnings.of(settings, registry));
         warn(NodeAdvice.of(settings, registry));
+        warn(UnreadRegistry.of(settings).stream().toList());
         warn(LoginFile.faultsOf(registry.services().values(), settings));
         Optional<ActualState> haproxy = running(settings);
         warn(haproxy.map(actual -> CheckAdvice.of(actual, registry.services().values()))

@@ -42,6 +42,8 @@ public final class OutriderCommand extends BaseCommand {
             DrainsCommand.class,
             RedeployCommand.class,
             PeersCommand.class,
+            NodeCommand.class,
+            HostCommand.Uninstall.class,
             CertificatesCommand.class,
             EventsCommand.class,
             NotifyCommand.class,

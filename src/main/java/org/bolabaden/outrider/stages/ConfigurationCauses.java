@@ -12,6 +12,7 @@ import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.load.ListenAdvice;
 import org.bolabaden.outrider.registry.load.OwnPortWarning;
+import org.bolabaden.outrider.registry.load.UnreadRegistry;
 
 /** What is wrong with this node's files and with the services outside, each with its next step. */
 final class ConfigurationCauses {
@@ -53,6 +54,11 @@ final class ConfigurationCauses {
                 distribution.conflicts().stream().reduce((one, other) -> one + ", " + other),
                 "two nodes edited the registry, and one edit is set aside",
                 "Merge it into the original, then delete it.");
+        found.add(
+                "unread",
+                UnreadRegistry.of(stages.settings()),
+                "an edit of services.yaml is not read",
+                "Move the file as is said, or delete it. bootstrap.sh then makes the link again.");
         found.add(
                 "dns",
                 stages.records().status().flatMap(DnsStatus::complaint),

@@ -67,6 +67,8 @@ class RedactionIT {
         commands.put("undrain", List.of("undrain n2"));
         commands.put("drains", List.of("drains"));
         commands.put("peers", List.of("peers --json"));
+        commands.put("node", List.of("node list"));
+        commands.put("uninstall", List.of("uninstall"));
         commands.put("events", List.of("events", "events --json"));
         commands.put("notify", List.of("notify --test"));
         commands.put("dns", List.of("dns plan"));

@@ -1,0 +1,76 @@
+package org.bolabaden.outrider.cli;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * A command that needs the host's ssh and Docker, which Outrider's container does not have. The {@code outrider} that bootstrap.sh puts on
+ * the host runs a script of helm-free-deploy for it. These classes put the command into help and completion, and say where it works.
+ */
+@Command
+@RegisterForReflection
+abstract class HostCommand extends BaseCommand {
+    @Override
+    public Integer call() {
+        String typed =
+                String.join(" ", spec().root().commandLine().getParseResult().originalArgs());
+        throw new IllegalStateException("this command works on a host that helm-free-deploy/bootstrap.sh has set up;"
+                + " there, type: sudo outrider " + typed);
+    }
+
+    @Command(name = "add", description = "Makes a host a node of this fleet, over ssh.")
+    static final class Add extends HostCommand {
+        @Parameters(paramLabel = "[USER@]HOST")
+        String host = "";
+
+        @Option(names = "--name", description = "The node's name")
+        String name = "";
+
+        @Option(names = "--address", description = "Its private address")
+        String address = "";
+
+        @Option(names = "--public-address", description = "The address for its DNS record")
+        String publicAddress = "";
+
+        @Option(names = "--profiles", description = "What runs there")
+        String profiles = "";
+
+        @Option(names = "--dry-run", description = "Check, and only say what would be done")
+        boolean dryRun;
+    }
+
+    @Command(name = "remove", description = "Drains a node, withdraws its record and has all nodes forget it.")
+    static final class Remove extends HostCommand {
+        @Parameters(paramLabel = "NODE")
+        String node = "";
+
+        @Option(names = "--force", description = "Also if it has the last healthy backend of a service")
+        boolean force;
+
+        @Option(names = "--now", description = "Do not wait for visitors that still have its address from DNS")
+        boolean now;
+
+        @Option(names = "--dry-run", description = "Check, and only say what would be done")
+        boolean dryRun;
+    }
+
+    @Command(name = "sync", description = "Has this host's proxies trust the nodes that the registry names.")
+    static final class Sync extends HostCommand {}
+
+    @Command(name = "uninstall", description = "Removes from this host what bootstrap.sh has made.")
+    static final class Uninstall extends HostCommand {
+        @Option(names = "--yes", description = "Do not ask")
+        boolean yes;
+
+        @Option(names = "--purge", description = "Keep neither settings nor data")
+        boolean purge;
+
+        @Option(names = "--force", description = "Also if this node is one of several")
+        boolean force;
+
+        @Option(names = "--dry-run", description = "Only say what would be done")
+        boolean dryRun;
+    }
+}

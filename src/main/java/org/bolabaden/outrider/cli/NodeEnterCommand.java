@@ -1,0 +1,51 @@
+package org.bolabaden.outrider.cli;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.registry.Node;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.edit.NodeLines;
+import org.bolabaden.outrider.registry.edit.RegistryEdit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The step of {@code outrider node add} that writes the node into the registry. A second run changes nothing. */
+@Command(name = "enter", hidden = true, description = "Writes a node into the registry's files.")
+final class NodeEnterCommand extends BaseCommand {
+    @Parameters(index = "0", paramLabel = "NODE")
+    private String name = "";
+
+    @Parameters(index = "1", paramLabel = "ADDRESS")
+    private String address = "";
+
+    @Option(names = "--redis", description = "Add its Redis and its Sentinel to redis-main")
+    private boolean redis;
+
+    @Override
+    public Integer call() throws Exception {
+        Node node = new Node(new NodeName(name), Optional.of(address), List.of());
+        NodeLines lines = new NodeLines(name, node.address());
+        RegistryEdit edit = new RegistryEdit(files());
+        if (!edit.before().nodes().containsKey(node.name())) {
+            String listing = edit.texts().entrySet().stream()
+                    .filter(file -> NodeLines.listsNodes(file.getValue()))
+                    .map(Map.Entry::getKey)
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "the registry names no node; write this node under nodes: in services.yaml first"));
+            edit.change((file, text) -> file.equals(listing) ? lines.amongNodes(text) : text);
+        }
+        if (redis) {
+            edit.change((file, text) -> lines.withRedis(text));
+        }
+        Node written = edit.after().nodes().get(node.name());
+        if (written == null || !written.address().equals(node.address())) {
+            throw new IllegalArgumentException("the registry does not give " + name + " the address " + address
+                    + "; correct that under nodes: in services.yaml");
+        }
+        edit.write();
+        return FINE;
+    }
+}
