@@ -2,26 +2,47 @@
 # Makes this host a node: checks what it needs, says what it will do, makes directories, configuration and secrets, and starts what
 # node.env says. Run it again whenever you like: what is as it should be is left alone.
 #
-#   ./bootstrap.sh [--dry-run] [--no-input] [--no-start] [--root DIR]
+#   ./bootstrap.sh [OPTION...]
 #
-#   --dry-run    only say what would be done
-#   --no-input   ask nothing: what node.env and the environment do not have is an error
-#   --no-start   make and check everything, start nothing
-#   --root DIR   make it all below DIR and start nothing: to look at it, or for an image of a host
+# It asks for what it cannot find out. These options answer in advance, and are written into node.env:
+#   --domain DOMAIN            the domain of your services
+#   --email ADDRESS            your mail address for the certificate authority, whose terms you accept with it
+#   --name NAME                this node's name; default: the host's name in that domain
+#   --address ADDRESS          the private address at which other nodes reach it; default: the only one that it has
+#   --public-address ADDRESS   for its DNS record, where CF_DNS_API_TOKEN is set; default: asked of two echo services
+#   --profiles "edge redis"    what runs here: edge, redis, observability; default: edge
+#   --image NAME               a published image of outrider-edge, in place of a build
+#   --build native|jvm         how Outrider is built; default: native
+#   --authority URL            the directory of another ACME authority than Let's Encrypt
+#   --nodes "NAME=ADDRESS ..." all nodes; `outrider node add` keeps this for you
+#   --set KEY=VALUE            any other key of node.env.example
+#
+#   --ca-file FILE   the roots of a private authority: that of its directory, and that of the certificates that it signs
+#   --dry-run        only say what would be done
+#   --check          only check the host
+#   --no-input       ask nothing: what is not known is an error
+#   --no-start       make and check everything, start nothing
+#   --root DIR       make it all below DIR and start nothing: to look at it, or for an image of a host
 #
 # Exit codes: 0 the node is as it should be, 1 a check failed, 2 bad usage, or something that it cannot know.
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-for part in messages settings files secrets registry node host checks listeners containers redis; do
+for part in messages settings files merge secrets registry node host checks listeners containers redis; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done
-DRY=no INPUT=auto START=yes
+DRY=no INPUT=auto START=yes ONLY_CHECK=no CA_FILE=${CA_FILE:-}
 
 while [ $# -gt 0 ]; do
     case $1 in
         --dry-run) DRY=yes ;;
+        --check) ONLY_CHECK=yes DRY=yes ;;
+        --ca-file)
+            grep -qs 'BEGIN CERTIFICATE' "${2:-/dev/null}" || die "--ca-file wants a file with certificates in PEM"
+            CA_FILE=$2
+            shift
+            ;;
         --no-input) INPUT=no ;;
         --no-start) START=no ;;
         --root)
@@ -30,10 +51,14 @@ while [ $# -gt 0 ]; do
             shift
             ;;
         -h | --help)
-            sed -n '2,13s/^# \{0,1\}//p' "${BASH_SOURCE[0]}"
+            usage "${BASH_SOURCE[0]}"
             exit
             ;;
-        *) die "unknown argument '$1'; see --help" ;;
+        --*=*) set -- "$1" "${1%%=*}" "${1#*=}" "${@:2}" ;;
+        *)
+            take_option "${@:1:2}" || die "unknown argument '$1'; see --help"
+            shift
+            ;;
     esac
     shift
 done
@@ -50,8 +75,6 @@ make_all() {
     make_host_files
     if [ -z "$ROOT" ]; then link_compose_env; fi
 }
-
-step() { say "  $((++STEP)). $1"; }
 
 say_files() {
     local etc=${SETTINGS[BOLABADEN_ETC]} state=${SETTINGS[BOLABADEN_STATE]} change
@@ -73,7 +96,7 @@ say_containers() {
         if [[ $image != outrider-* ]] && ! has_image "$image"; then missing+=" ${image#docker.io/}"; fi
     done
     if [ -n "$missing" ]; then step "pull the images${missing//library\//}"; fi
-    if has_profile edge && ! is_built; then step "build Outrider's image from this checkout, which takes some minutes"; fi
+    if has_profile edge && ! is_built; then step "$(how_to_get_image)"; fi
     for action in start replace restart reload; do
         services=$(planned $action)
         if [ -n "$services" ]; then step "$action $services"; fi
@@ -111,6 +134,8 @@ where_to_look() {
     local etc=${SETTINGS[BOLABADEN_ETC]}
     say "where to look:"
     if has_profile edge; then
+        if discovers; then echo "    labels      containers with Traefik's labels are served by every node; sudo outrider discovered lists them"; fi
+        if registry_travels; then echo "    more hosts  sudo outrider node add root@HOST"; fi
         echo "    services    $etc/services.yaml: what you add there is live a moment later; sudo outrider lint checks it"
         echo "    status      sudo outrider status, or http://$(before_port "${SETTINGS[NODE_ADDRESS]}"):9180/"
     fi
@@ -125,10 +150,12 @@ ENV_FILE=$ROOT${BOLABADEN_ETC:-/etc/bolabaden}/node.env
 if [ -z "$ROOT" ] && [ $DRY = no ] && [ "$(id -u)" -ne 0 ]; then die "has to be root, or be given --dry-run or --root DIR"; fi
 settle "$ENV_FILE" $INPUT
 check_orderer
-know_shared_secrets $INPUT
+check_features
+if [ $ONLY_CHECK = no ]; then know_shared_secrets $INPUT; fi
 say "node ${SETTINGS[NODE]} at ${SETTINGS[NODE_ADDRESS]}, one of $(node_count), profiles ${SETTINGS[PROFILES]}"
 command -v openssl >/dev/null || die "no program openssl, which makes Traefik's default certificate: sudo apt install openssl"
 if [ -z "$ROOT" ]; then
+    if [ $ONLY_CHECK = no ]; then check_sources; fi
     look
     check_host
     if [ "$FAILED" -gt 0 ]; then
@@ -136,12 +163,13 @@ if [ -z "$ROOT" ]; then
         exit 1
     fi
 fi
+if [ $ONLY_CHECK = yes ]; then exit; fi
 if has_profile redis; then advise_on_redis; fi
 plan
 if [ $DRY = no ]; then
     # Without it a Ctrl-C ends what is waited for, and not this.
     trap 'say "stopped half-way: run this again, and it finishes what it began" >&2; exit 130' INT TERM
-    WRITE=yes make_all
+    if [ ${#CHANGES[@]} -gt 0 ]; then WRITE=yes make_all; fi
     if [ $START = yes ]; then
         COMPOSE_ENV=${SETTINGS[BOLABADEN_ETC]}/.env
         start_containers || exit 1

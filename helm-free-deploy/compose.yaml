@@ -2,6 +2,7 @@
 # `docker compose ps`, `logs traefik` and all others in this directory mean this node and the profiles that it has:
 #
 #   edge           traefik (HTTP and TLS), haproxy (TCP), outrider
+#   discovery      docker-filter, by which traefik and outrider see the containers; bootstrap.sh adds it for DISCOVERY=yes
 #   redis          one redis and one sentinel of a set of three or more nodes
 #   observability  prometheus, loki, alloy, grafana; alloy on each node, the others on one or two
 #
@@ -35,6 +36,7 @@ services:
     volumes:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/traefik", target: /etc/traefik, read_only: true, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/traefik", target: /var/lib/traefik, bind: {create_host_path: false}}
+      - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/docker-filter", target: /run/docker-filter, read_only: true, bind: {create_host_path: false}}
     healthcheck: {test: ["CMD", "traefik", "healthcheck"], interval: 10s, timeout: 3s, retries: 3, start_period: 10s}
     stop_grace_period: 30s
 
@@ -84,10 +86,32 @@ services:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/traefik/dynamic", target: /etc/traefik/dynamic, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/haproxy-run", target: /run/haproxy, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/outrider", target: /var/lib/outrider, bind: {create_host_path: false}}
+      - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/registry", target: /etc/bolabaden/registry, bind: {create_host_path: false}}
+      - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/docker-filter", target: /run/docker-filter, read_only: true, bind: {create_host_path: false}}
     tmpfs: ["/tmp:mode=1777,size=64m"]
     # With time for the JVM build on a small host.
     healthcheck: {test: ["CMD", "/usr/bin/outrider", "status", "--live"], interval: 10s, timeout: 10s, retries: 3, start_period: 30s}
     # No depends_on: each of the three waits for the others by itself, in any order.
+
+  docker-filter:
+    <<: *service
+    profiles: [discovery]
+    image: docker.io/library/haproxy:3.2.26
+    network_mode: none
+    read_only: true
+    # Docker's socket is root's. The filter's own socket is for root, as which Traefik runs, and for Outrider's group.
+    user: "0:65532"
+    command: ["haproxy", "-f", "/etc/haproxy/haproxy.cfg"]
+    volumes:
+      - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/docker-filter", target: /etc/haproxy, read_only: true, bind: {create_host_path: false}}
+      - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/docker-filter", target: /run/docker-filter, bind: {create_host_path: false}}
+      - {type: bind, source: /var/run/docker.sock, target: /var/run/docker.sock, read_only: true}
+    healthcheck:
+      test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/2375 && printf 'GET /_ping HTTP/1.0\\r\\n\\r\\n' >&3 && grep -q ' 200 ' <&3"]
+      interval: 10s
+      timeout: 3s
+      retries: 3
+      start_period: 5s
 
   redis:
     <<: *service

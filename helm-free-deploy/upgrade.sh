@@ -2,11 +2,12 @@
 # Brings this node to the checkout that this file is in: fetches and builds while it serves, takes it out on all nodes, updates, waits
 # until everything is healthy, gives it back. One node after the other.
 #
-#   ./upgrade.sh [--dry-run] [--for DURATION] [--anyway]
+#   ./upgrade.sh [--dry-run] [--for DURATION] [--anyway] [--image NAME]
 #
 #   --dry-run        only say what would be done
 #   --for DURATION   the drain ends by itself after this time (30m), should this script not come to its end
 #   --anyway         do not ask before a node is updated that cannot be taken out, because no other has what it serves
+#   --image NAME     the published image of the new version, for a node that does not build its own
 #
 # Exit codes: 0 done, 1 something is not healthy: the node stays out until the drain ends, 2 bad usage, or it was not to go on.
 set -euo pipefail
@@ -17,19 +18,24 @@ for part in messages settings files containers; do
     . "$HERE/lib/$part.sh"
 done
 ENV_FILE=${BOLABADEN_ETC:-/etc/bolabaden}/node.env
-DRY=no DURATION=30m ANYWAY=no
+DRY=no DURATION=30m ANYWAY=no IMAGE=()
 
 while [ $# -gt 0 ]; do
     case $1 in
         --dry-run) DRY=yes ;;
         --anyway) ANYWAY=yes ;;
+        --image)
+            take_option "${@:1:2}"
+            IMAGE=(--image "$2")
+            shift
+            ;;
         --for)
             [ $# -ge 2 ] || die "--for wants a duration such as 30m"
             DURATION=$2
             shift
             ;;
         -h | --help)
-            sed -n '2,12s/^# \{0,1\}//p' "${BASH_SOURCE[0]}"
+            usage "${BASH_SOURCE[0]}"
             exit
             ;;
         *) die "unknown argument '$1'; see --help" ;;
@@ -98,13 +104,13 @@ drain() {
 
 if [ "$(node_count)" -eq 1 ]; then agree_to_go_on "no other node has all that it serves"; fi
 # What can be looked at, fetched and built while the node still serves.
-"$HERE/bootstrap.sh" --dry-run --no-input || [ $DRY = yes ] || exit 1
+"$HERE/bootstrap.sh" --dry-run --no-input "${IMAGE[@]}" || [ $DRY = yes ] || exit 1
 run "docker compose pull" compose pull --policy missing --ignore-buildable
 if has_profile edge; then
-    if ! is_built; then run "docker build, of Outrider" build_images; fi
+    if ! is_built; then run "docker $(if is_published; then echo pull; else echo build; fi), of Outrider" build_images; fi
     if [ "$(node_count)" -gt 1 ]; then drain; fi
 fi
-run "$HERE/bootstrap.sh --no-input" "$HERE/bootstrap.sh" --no-input
+run "$HERE/bootstrap.sh --no-input" "$HERE/bootstrap.sh" --no-input "${IMAGE[@]}"
 if [ -n "$DRAINED" ]; then
     outrider undrain "$NODE"
     DRAINED=''

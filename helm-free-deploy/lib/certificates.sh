@@ -7,25 +7,15 @@ has_resolver() { grep -qs '^certificatesResolvers:' "$(etc_so_far)/traefik/traef
 
 watcher_orders() { grep -qs '^certificates:' "$(etc_so_far)/watcher.yaml"; }
 
-# A node keeps what it has. A new one gets Traefik's resolver only if it is given a token of Cloudflare, as its older peers were.
+# A node keeps what it has.
 default_orderer() {
-    local token
-    token=$(etc_so_far)/secrets/cf_api_token
-    if has_resolver; then
-        echo traefik
-    elif [ -e "$(etc_so_far)/watcher.yaml" ]; then
-        if watcher_orders; then echo outrider; else echo traefik; fi
-    elif [ -n "${CF_DNS_API_TOKEN:-}" ] || { [ -e "$token" ] && [ "$(stat -c %s "$token")" -gt 1 ]; }; then
-        echo traefik
-    else
-        echo outrider
-    fi
+    if has_resolver || { ! is_new_node && ! watcher_orders; }; then echo traefik; else echo outrider; fi
 }
 
 outrider_orders() { [ "${SETTINGS[CERTIFICATES]}" = outrider ]; }
 
 # For watcher.yaml.
-certificates_line() { echo "certificates: {email: \"${SETTINGS[ACME_EMAIL]}\", directory: \"${SETTINGS[ACME_CA]}\"}"; }
+certificates_line() { echo "certificates: {email: \"${SETTINGS[ACME_EMAIL]}\", directory: \"${SETTINGS[ACME_CA]}\"$(with_ca_file)}"; }
 
 # Takes the resolver out of Traefik's static configuration, and the router that uses it out of the dynamic one.
 for_orderer() {

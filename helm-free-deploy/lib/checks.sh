@@ -31,6 +31,9 @@ is_at_least() { # OLDEST VERSION
     [ "$(printf '%s\n' "$1" "${2#v}" | sort -V | head -n 1)" = "$1" ]
 }
 
+# With --check the image is yet to come from another node.
+builds_here() { [ "$ONLY_CHECK" = no ] && has_profile edge && ! is_published && ! is_built; }
+
 check_docker() {
     local url=https://docs.docker.com/engine/install/ engine compose
     if ! command -v docker >/dev/null; then
@@ -41,7 +44,7 @@ check_docker() {
         fail "Docker has no compose plugin" "$(packages_or "$url" docker-compose-plugin docker-compose-v2)"
     elif ! is_at_least $OLDEST_COMPOSE "$compose"; then
         fail "compose is $compose, and has to be $OLDEST_COMPOSE or newer" "$(packages_or "$url" docker-compose-plugin)"
-    elif has_profile edge && ! docker buildx version >/dev/null 2>&1; then
+    elif builds_here && ! docker buildx version >/dev/null 2>&1; then
         fail "Docker has no buildx plugin, which builds the image" "$(packages_or "$url" docker-buildx-plugin docker-buildx)"
     else
         ok "docker $engine and compose $compose answer"
@@ -64,6 +67,8 @@ check_address() {
 wanted_ports() {
     local address=${SETTINGS[NODE_ADDRESS]}
     if has_profile edge; then echo "traefik *:80 *:443 127.0.0.1:8082 haproxy 127.0.0.1:8404 outrider $address:9180"; fi
+    if has_profile edge && discovers; then echo "haproxy 127.0.0.1:9444"; fi
+    if has_profile edge && outrider_orders; then echo "outrider $address:9191"; fi
     if has_profile redis; then echo "redis $address:6380 sentinel $address:26379"; fi
     if has_profile observability; then echo "prometheus 127.0.0.1:9090 loki $(loki_address):3100 grafana 127.0.0.1:3000 alloy 127.0.0.1:12345"; fi
 }

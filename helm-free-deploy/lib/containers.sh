@@ -4,6 +4,9 @@
 # What somebody has set for other projects.
 unset COMPOSE_FILE COMPOSE_PROFILES COMPOSE_PROJECT_NAME
 
+# shellcheck source=/dev/null
+. "$(dirname "${BASH_SOURCE[0]}")/images.sh"
+
 # What docker compose in this directory reads: helm-free-deploy/.env is a link to it.
 compose_env() {
     local key file files=compose.yaml
@@ -11,7 +14,7 @@ compose_env() {
         if [ -e "$file" ]; then files+=:$file; fi
     done
     echo "# For docker compose, made by bootstrap.sh of node.env: change that one, and run bootstrap.sh."
-    echo "COMPOSE_PROFILES=${SETTINGS[PROFILES]// /,}"
+    echo "COMPOSE_PROFILES=${SETTINGS[PROFILES]// /,}$(if discovers && has_profile edge; then echo ,discovery; fi)"
     echo "COMPOSE_FILE=$files"
     for key in NODE NODE_ADDRESS LOKI_URL BOLABADEN_ETC BOLABADEN_STATE; do echo "$key=${SETTINGS[$key]}"; done
     echo "LOKI_HOST=$(loki_host)"
@@ -65,7 +68,7 @@ has_older_traefik() { awk '$2 == "traefik" && $5 ~ /:v?3\.([0-6]([.@]|$)|7\.([0-
 # Traefik before 3.7.12 does not start with aliasHeadersStrategy. An upgrade that fails leaves the old container, which must still be
 # able to restart, so the key is written only once that container is gone.
 for_present_traefik() {
-    if has_older_traefik; then sed '/^ *http: {aliasHeadersStrategy: /d'; else cat; fi
+    if has_older_traefik; then sed '/^ *http: {aliasHeadersStrategy: delete}/d; s/{aliasHeadersStrategy: delete, /{/'; else cat; fi
 }
 
 advise_on_traefik() {
@@ -77,47 +80,6 @@ advise_on_traefik() {
 
 property() { # CONTAINER FORMAT
     docker inspect -f "$2" "${1:-none}" 2>/dev/null || true
-}
-
-has_image() { docker image inspect "$1" >/dev/null 2>&1; }
-
-# The image with the executable, which compose.yaml names for the build of its own.
-base_image() { sed -n 's/.*OUTRIDER: "\([^"]*\)".*/\1/p' "$HERE/compose.yaml"; }
-
-# Of all that Outrider's images are built from. The image is labelled with it, so that a newer checkout is built anew.
-sources() {
-    {
-        echo "${SETTINGS[OUTRIDER_BUILD]}"
-        (cd "$HERE/.." && find pom.xml src/main helm-free-deploy/compose.yaml -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum)
-    } | sha256sum | cut -c 1-16
-}
-
-is_built() { [ "$(property "$(base_image)" '{{index .Config.Labels "org.bolabaden.outrider.sources"}}')" = "$(sources)" ]; }
-
-# The two bytes of an ELF header that tell amd64 from arm64.
-processor_of() { od -An -j 18 -N 2 "$1"; }
-
-# Whether target/ has that build, for this processor and newer than all sources.
-is_prebuilt() {
-    local source=$HERE/.. built
-    if [ "${SETTINGS[OUTRIDER_BUILD]}" = jvm ]; then
-        built=$source/target/quarkus-app/quarkus-run.jar
-        [ -e "$built" ] || return
-    else
-        built=$source/target/outrider
-        [ -x "$built" ] && [ "$(processor_of "$built")" = "$(processor_of "$BASH")" ] || return
-    fi
-    [ -z "$(find "$source/src/main" "$source/pom.xml" -newer "$built" -print -quit)" ]
-}
-
-# The label comes last: it says that both images are there.
-build_images() {
-    local target=() source=$HERE/..
-    if is_prebuilt; then target=(--target prebuilt); fi
-    DOCKER_BUILDKIT=1 docker build -f "$source/src/main/docker/Dockerfile.${SETTINGS[OUTRIDER_BUILD]}" "${target[@]}" -t "$(base_image)" "$source" &&
-        compose build outrider &&
-        echo "FROM $(base_image)" |
-        DOCKER_BUILDKIT=1 docker build --label "org.bolabaden.outrider.sources=$(sources)" -t "$(base_image)" -
 }
 
 # What is to be done with each service's container: start, replace or leave it.
@@ -168,12 +130,12 @@ plan_reloads() {
     for service in "${!PLANNED[@]}"; do
         if [ "${PLANNED[$service]}" != leave ]; then continue; fi
         case $service in
-            traefik) if touched "$etc/traefik/traefik.yml" || touched "$etc/secrets/cf_api_token"; then PLANNED[traefik]=restart; fi ;;
+            traefik) if is_merged_anew traefik.yml || touched "$etc/traefik/traefik.yml" || touched "$etc/secrets/cf_api_token"; then PLANNED[traefik]=restart; fi ;;
             outrider) if touched "$etc/secrets/redis_password"; then PLANNED[outrider]=restart; fi ;;
-            haproxy) if touched "$etc/haproxy/base.cfg"; then PLANNED[haproxy]=reload; fi ;;
+            haproxy) if is_merged_anew base.cfg || touched "$etc/haproxy/base.cfg"; then PLANNED[haproxy]=reload; fi ;;
             prometheus) if touched "$etc/prometheus/"; then PLANNED[prometheus]=reload; fi ;;
             grafana) if touched "$etc/grafana/provisioning/datasources/"; then PLANNED[grafana]=restart; fi ;;
-            loki | alloy) if touched "$etc/$service/"; then PLANNED[$service]=restart; fi ;;
+            loki | alloy | docker-filter) if touched "$etc/$service/"; then PLANNED[$service]=restart; fi ;;
         esac
     done
 }
@@ -272,7 +234,7 @@ up_until_healthy() {
 start_containers() {
     local service before=$FAILED
     if has_profile edge && ! is_built && ! build_images; then
-        fail "Outrider's image cannot be built; what runs goes on" "see why above, then run this again"
+        fail "Outrider's image cannot be had; what runs goes on" "see why above, then run this again"
         return 1
     fi
     look

@@ -13,17 +13,18 @@ writing() { [ $WRITE = yes ]; }
 
 changed() { CHANGES+=("$1"); }
 
-# Both look at what a link leads to: somebody may keep a file or the data elsewhere.
-own() { # OWNER PATH
-    if [ "$(id -u)" -ne 0 ] || [ "$(stat -L -c %u:%g "$2")" = "$1" ]; then return; fi
-    if writing; then chown "$1" "$2"; fi
-    changed "$2: owner $1"
-}
-
-mode() { # MODE PATH
-    if [ "$(stat -L -c %a "$2")" = "${1#0}" ]; then return; fi
-    if writing; then chmod "$1" "$2"; fi
-    changed "$2: mode $1"
+# Looks at what a link leads to, because the owner may keep a file or the data elsewhere.
+rights() { # MODE OWNER PATH
+    local present
+    present=$(stat -L -c '%a %u:%g' "$3")
+    if [ $EUID -eq 0 ] && [ "${present#* }" != "$2" ]; then
+        if writing; then chown "$2" "$3" && chmod "$1" "$3"; fi
+        changed "$3: owner $2"
+    fi
+    if [ "${present% *}" != "${1#0}" ]; then
+        if writing; then chmod "$1" "$3"; fi
+        changed "$3: mode $1"
+    fi
 }
 
 directory() { # MODE OWNER PATH
@@ -32,12 +33,11 @@ directory() { # MODE OWNER PATH
         if ! writing; then return; fi
         mkdir -p "$ROOT$3"
         # No change of its own: it is part of making it. The owner first: a change of owner clears the bit that hands the group on.
-        if [ "$(id -u)" -eq 0 ]; then chown "$2" "$ROOT$3"; fi
+        if [ $EUID -eq 0 ]; then chown "$2" "$ROOT$3"; fi
         chmod "$1" "$ROOT$3"
         return
     fi
-    own "$2" "$ROOT$3"
-    mode "$1" "$ROOT$3"
+    rights "$1" "$2" "$ROOT$3"
 }
 
 # Replaces a file by standard input if that is another; beside it and by a rename, so that nobody reads half of it.
@@ -46,8 +46,7 @@ put() { # MODE OWNER PATH
     next=$(mktemp)
     cat >"$next"
     if cmp -s "$next" "$path"; then
-        own "$2" "$path"
-        mode "$1" "$path"
+        rights "$1" "$2" "$path"
     else
         changed "$path"
         TOUCHED[$3]=yes
@@ -55,7 +54,7 @@ put() { # MODE OWNER PATH
             mkdir -p "${path%/*}"
             echo "$3" >>"$(unfinished)"
             install -m "$1" "$next" "$path.next"
-            if [ "$(id -u)" -eq 0 ]; then chown "$2" "$path.next"; fi
+            if [ $EUID -eq 0 ]; then chown "$2" "$path.next"; fi
             mv "$path.next" "$path"
         fi
     fi
@@ -66,8 +65,7 @@ put() { # MODE OWNER PATH
 put_once() { # MODE OWNER PATH
     if [ -e "$ROOT$3" ]; then
         cat >/dev/null
-        own "$2" "$ROOT$3"
-        mode "$1" "$ROOT$3"
+        rights "$1" "$2" "$ROOT$3"
     else
         put "$@"
     fi

@@ -1,10 +1,11 @@
 # shellcheck shell=bash
-# What the scripts say. Sourced by bootstrap.sh and upgrade.sh.
+# What the scripts say. Sourced by all of them.
 
 PROGRAM=$(basename "$0" .sh)
-FAILED=0
+FAILED=0 STEP=0
 
 say() { echo "$PROGRAM: $*"; }
+step() { say "  $((++STEP)). $1"; }
 ok() { say "ok: $*"; }
 warn() { echo "$PROGRAM: WARNING: $*" >&2; }
 die() {
@@ -18,3 +19,6 @@ fail() { # WHAT REMEDY
     echo "    to mend it: $2" >&2
     FAILED=$((FAILED + 1))
 }
+
+# Prints the comment at the head of a script.
+usage() { sed -n '2,/^[^#]/s/^# \{0,1\}//p' "$1"; } # SCRIPT

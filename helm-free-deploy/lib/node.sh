@@ -4,14 +4,19 @@
 make_directories() {
     local etc=${SETTINGS[BOLABADEN_ETC]} state=${SETTINGS[BOLABADEN_STATE]} name
     directory 0755 0:0 "$etc"
-    for name in traefik haproxy prometheus loki alloy grafana grafana/provisioning grafana/provisioning/dashboards \
+    for name in traefik haproxy docker-filter prometheus loki alloy grafana grafana/provisioning grafana/provisioning/dashboards \
         grafana/provisioning/datasources grafana/dashboards; do
         directory 0755 0:0 "$etc/$name"
     done
     # Outrider writes into these two, and each proxy reads by its group. The files may have hashes and keys, so no other user gets in.
     directory 0750 65532:0 "$etc/traefik/dynamic"
     directory 0750 65532:99 "$etc/haproxy/conf.d"
+    # The registry, where it travels between the nodes.
+    directory 0755 65532:65532 "$etc/registry"
     directory 0755 0:0 "$state"
+    directory 0755 0:0 "$state/made"
+    # The socket by which Traefik and Outrider read Docker.
+    directory 0750 0:65532 "$state/docker-filter"
     directory 0700 0:0 "$state/traefik"
     # HAProxy's sockets: its own user's, and the group hands on.
     directory 2770 99:99 "$state/haproxy-run"
@@ -30,14 +35,16 @@ fill() { # TEMPLATE: its @KEY@s replaced
     text=$(<"$HERE/$1")
     for key in "${KEYS[@]}"; do text=${text//"@$key@"/"${SETTINGS[$key]}"}; done
     text=${text//@HERE@/"$HERE"}
-    text=${text//@BIND_ADDRESS@/"$(before_port "${SETTINGS[NODE_ADDRESS]}")"}
-    # Between quotes.
-    text=${text//@REDIS_PASSWORD@/"$(secret redis_password | sed 's/[\\"]/\\&/g')"}
-    text=${text//@LOKI_ADDRESS@/$(loki_address)}
-    text=${text//@USE_LOOPBACK@/$(use_loopback)}
-    text=${text//@MIN_REPLICAS@/$(min_replicas)}
+    for key in BIND_ADDRESS REDIS_PASSWORD LOKI_ADDRESS USE_LOOPBACK MIN_REPLICAS; do
+        if [[ $text == *"@$key@"* ]]; then text=${text//"@$key@"/"$("${key,,}")"}; fi
+    done
     printf '%s\n' "$text"
 }
+
+bind_address() { before_port "${SETTINGS[NODE_ADDRESS]}"; }
+
+# As it stands between quotes.
+redis_password() { secret redis_password | sed 's/[\\"]/\\&/g'; }
 
 min_replicas() { echo $(($(node_count) > 1)); }
 
@@ -46,7 +53,7 @@ use_loopback() {
     if [[ " ${SETTINGS[NODES]}" =~ =(127\.|::1( |$)) ]]; then echo true; else echo false; fi
 }
 
-watcher() {
+new_watcher() {
     fill outrider/watcher.yaml.in
     if outrider_orders; then
         echo "# One node orders each certificate, and all serve it: docs/certificates.md. With it you accept the authority's terms."
@@ -54,17 +61,19 @@ watcher() {
     fi
     if [ -n "$(secret peers_token)" ]; then
         echo "# The nodes know each other by it: the same on all of them."
-        echo "peers: {token_file: /etc/bolabaden/secrets/peers_token}"
+        echo "$PEERS_LINE"
     fi
 }
 
-# What follows from others, such as the quorum, is left out, so that it goes on following.
-node_env() {
-    local key
-    echo "# This node; see node.env.example beside bootstrap.sh, which wrote this. After a change run bootstrap.sh."
-    for key in "${KEYS[@]}"; do
-        if worth_a_question "$key" || [ "$key" = CERTIFICATES ] || [ "${SETTINGS[$key]}" != "$(default_of "$key")" ]; then printf '%s="%s"\n' "$key" "${SETTINGS[$key]}"; fi
-    done
+# watcher.yaml is the owner's once it is there. It only gains the lines that node.env asks for.
+make_watcher() {
+    local file=${SETTINGS[BOLABADEN_ETC]}/watcher.yaml missing
+    missing=$(missing_watcher_lines)
+    if [ -z "$missing" ]; then
+        new_watcher | put_once 0644 0:0 "$file"
+    else
+        printf '%s\n' "$(if is_new_node; then new_watcher; else cat "$ROOT$file"; fi)" "$missing" | put 0644 0:0 "$file"
+    fi
 }
 
 targets() {
@@ -81,15 +90,19 @@ default_certificate() {
 
 make_files() {
     local etc=${SETTINGS[BOLABADEN_ETC]} state=${SETTINGS[BOLABADEN_STATE]} file
-    node_env | put_once 0644 0:0 "$etc/node.env"
+    make_node_env
     compose_env | put 0644 0:0 "$etc/.env"
-    # From then on the user's, with its owner and mode: rsync or Syncthing may write it.
-    if [ ! -e "$ROOT$etc/services.yaml" ]; then registry | put 0644 0:0 "$etc/services.yaml"; fi
-    watcher | put_once 0644 0:0 "$etc/watcher.yaml"
+    if [ -n "${CA_FILE:-}" ]; then put 0644 0:0 "$etc/ca.pem" <"$CA_FILE"; fi
+    make_registry
+    make_watcher
+    if registry_travels; then link_registry; fi
+    put 0644 0:0 "$etc/docker-filter/haproxy.cfg" <"$HERE/docker-filter/haproxy.cfg"
     if [ ! -e "$ROOT$etc/traefik/default.pem" ]; then default_certificate; fi | put_once 0600 0:0 "$etc/traefik/default.pem"
-    fill traefik/traefik.yml.in | for_present_traefik | for_orderer | put 0644 0:0 "$etc/traefik/traefik.yml"
-    fill traefik/dynamic/certificates.yaml.in | for_orderer | put 0644 0:0 "$etc/traefik/dynamic/certificates.yaml"
-    put 0644 0:0 "$etc/haproxy/base.cfg" <"$HERE/haproxy/base.cfg"
+    fill traefik/traefik.yml.in | for_discovery | for_present_traefik | for_orderer |
+        put_merged traefik/traefik.yml.in "$etc/traefik/traefik.yml"
+    fill traefik/dynamic/certificates.yaml.in | for_orderer |
+        put_merged traefik/dynamic/certificates.yaml.in "$etc/traefik/dynamic/certificates.yaml"
+    put_merged haproxy/base.cfg "$etc/haproxy/base.cfg" <"$HERE/haproxy/base.cfg"
     for file in scrape-file-sd.yml outrider.rules.yml; do
         put 0644 0:0 "$etc/prometheus/$file" <"$HERE/prometheus/$file"
     done

@@ -27,12 +27,36 @@ redis_cli() { # SERVICE PORT WORD...
 
 follow_number_of_nodes() {
     local quorum=${SETTINGS[REDIS_QUORUM]} present
-    present=$(redis_cli sentinel 26379 sentinel master redis-main | sed -n '/^quorum/{n;p;}' | tr -d '\r') || return 0
+    present=$(sentinel_says quorum) || return 0
     if [ -z "$present" ] || [ "$present" = "$quorum" ]; then return; fi
     say "the Sentinel's quorum is $quorum now, of $(node_count) nodes"
-    redis_cli sentinel 26379 sentinel set redis-main quorum "$quorum" >/dev/null
+    if [ "$(min_replicas)" = 1 ]; then await_replica; fi
     redis_cli redis 6380 config set min-replicas-to-write "$(min_replicas)" >/dev/null
     redis_cli redis 6380 config rewrite >/dev/null
+    redis_cli sentinel 26379 sentinel set redis-main quorum "$quorum" >/dev/null
+}
+
+sentinel_says() { redis_cli sentinel 26379 sentinel master redis-main | tr -d '\r' | sed -n "/^$1\$/{n;p;}"; } # FIELD
+
+# A primary that wants a replica refuses writes until it has one. `outrider node add` starts the first replica at the same time.
+await_replica() {
+    local until=$((SECONDS + ${REPLICA_PATIENCE:-0}))
+    while [ $SECONDS -lt $until ] && [[ ! $(redis_cli redis 6380 info replication) =~ role:slave|state=online ]]; do sleep 1; done
+}
+
+# A Sentinel counts a node that is gone until it is reset. It then learns the others anew from the primary, so that must be well.
+forget_removed_sentinels() {
+    local others=$(($(node_count) - 1)) until=$((SECONDS + 30))
+    if [ "$(sentinel_says num-other-sentinels)" -le $others ] && [ "$(sentinel_says num-slaves)" -le $others ]; then return; fi
+    if [ "$(sentinel_says flags)" != master ]; then
+        fail "the Sentinel still counts a removed node, and does not reach a primary" "see docs/redis.md, then: sudo outrider node sync"
+        return 1
+    fi
+    say "the Sentinel forgets the removed node"
+    redis_cli sentinel 26379 sentinel reset redis-main >/dev/null
+    while [ $SECONDS -lt $until ] && [ "$(sentinel_says num-other-sentinels) $(sentinel_says num-slaves)" != "$others $others" ]; do
+        sleep 0.5
+    done
 }
 
 # An older bootstrap.sh wrote a lag of 10 s, for which a primary that was cut off went on taking writes. Any other value is the operator's.

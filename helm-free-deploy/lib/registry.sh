@@ -31,9 +31,56 @@ registry() {
     if has_profile redis; then registry_redis; fi
 }
 
-# Whether the files that are the user's have this at the beginning of a line.
+# Once it is there the registry is the user's, with its owner and mode: rsync or Syncthing may write it.
+make_registry() {
+    local etc=${SETTINGS[BOLABADEN_ETC]}
+    if ! registry_travels; then
+        if [ ! -e "$ROOT$etc/services.yaml" ]; then registry | put 0644 0:0 "$etc/services.yaml"; fi
+        return
+    fi
+    if [ ! -e "$ROOT$etc/registry/services.yaml" ]; then
+        if [ -f "$ROOT$etc/services.yaml" ]; then copy_registry; else registry | put 0644 65532:65532 "$etc/registry/services.yaml"; fi
+    fi
+    echo "method: peers" | put_once 0644 0:0 "$etc/distribution.yaml"
+}
+
+# The registry of an existing node, with the directory services.d. The originals serve until watcher.yaml names the copy.
+copy_registry() {
+    local etc=$ROOT${SETTINGS[BOLABADEN_ETC]} foreign
+    foreign=$(sed -n '/^include:/,/^[a-z]/{/^include:/p;/^ *-/p}' "$etc/services.yaml" | sed 's/#.*//; s/^include://' |
+        tr -s "][,\"' \r" '\n' | grep -vE '^(-|services\.d/.*|)$' || true)
+    if [ -n "$foreign" ]; then
+        die "REGISTRY is peers, but services.yaml includes $(words "$foreign"). Copy all files of the registry into $etc/registry," \
+            "give them to the user 65532, and run this again"
+    fi
+    changed "$etc/registry/services.yaml"
+    if ! writing; then return; fi
+    if [ -d "$etc/services.d" ]; then cp -RL "$etc/services.d" "$etc/registry/"; fi
+    cp "$etc/services.yaml" "$etc/registry/"
+    if [ "$(id -u)" -eq 0 ]; then chown -R 65532:65532 "$etc/registry"; fi
+}
+
+# Links keep the registry at its usual place. A file there that differs from the registry is left, and Outrider reports it.
+link_registry() {
+    local etc=$ROOT${SETTINGS[BOLABADEN_ETC]} name
+    for name in services.yaml services.d; do
+        if [ -L "$etc/$name" ] || { [ $name = services.d ] && [ ! -d "$etc/$name" ]; }; then continue; fi
+        if [ -e "$etc/$name" ] && [ -e "$etc/registry/services.yaml" ] && ! diff -r "$etc/$name" "$etc/registry/$name" &>/dev/null; then
+            if ! writing; then warn "$etc/$name is not read: move it to $etc/registry/$name, or delete it"; fi
+            continue
+        fi
+        changed "$etc/$name"
+        if writing; then
+            if [ -d "$etc/$name" ]; then rm -r "${etc:?}/$name"; fi
+            ln -sfn "registry/$name" "$etc/$name"
+        fi
+    done
+}
+
+# Whether the files that are the user's have this key.
 registry_has() { # KEY
-    grep -rqsE --include='*.yaml' --include='*.yml' "^[[:space:]]*['\"]?${1//./\\.}['\"]?:" "$ROOT${SETTINGS[BOLABADEN_ETC]}"/services*
+    local etc=$ROOT${SETTINGS[BOLABADEN_ETC]}
+    grep -rqsE --include='*.yaml' --include='*.yml' "(^|[[:space:]{,])['\"]?${1//./\\.}['\"]?:([[:space:]]|$)" "$etc"/services* "$etc/registry"
 }
 
 # services.yaml is the user's: what it lacks is said, with the lines to write.
@@ -46,7 +93,7 @@ advise_on_registry() {
     if [ ${#missing[@]} -gt 0 ]; then lines=$(registry_nodes "${missing[@]}"); fi
     if has_profile redis && ! registry_has redis-main; then lines+=${lines:+$'\n'}$(registry_redis); fi
     if [ -z "$lines" ]; then return; fi
-    warn "$etc/services.yaml does not know all that node.env has. Write into it, on every node, below the keys that it has already:"
+    warn "$etc/services.yaml does not know all that node.env has. Write into it$(registry_travels || echo ", on every node,") below the keys that it has already:"
     # shellcheck disable=SC2001 # at each line
     sed 's/^/    /' <<<"$lines" >&2
 }
@@ -59,7 +106,7 @@ advise_on_watcher() {
         lines="traefik: {passive_checks: true}       # a backend that refuses is passed over at once"
     fi
     if [ -e "$ROOT$etc/secrets/peers_token" ] && [ "$(node_count)" -gt 1 ] && ! grep -q peers_token "$ROOT$etc/watcher.yaml"; then
-        lines+="${lines:+$'\n'}peers: {token_file: /etc/bolabaden/secrets/peers_token}       # on all nodes at once, with this node's file copied to them"
+        lines+="${lines:+$'\n'}$PEERS_LINE       # on all nodes at once, with this node's file copied to them"
     fi
     if [ -z "$lines" ]; then return; fi
     say "$ROOT$etc/watcher.yaml is yours, and could have besides:"

@@ -9,9 +9,6 @@ secret() { # NAME
 
 random() { od -An -N24 -tx1 /dev/urandom | tr -d ' \n'; }
 
-# Two secrets are the same on all nodes: made on the first of NODES, copied to the others.
-makes_shared_secrets() { [ "$(first_address)" = "${SETTINGS[NODE_ADDRESS]}" ]; }
-
 copy_command() {
     local directory=${SETTINGS[BOLABADEN_ETC]}/secrets
     echo "sudo mkdir -p $directory && sudo scp root@$(first_address):$directory/{peers_token,redis_password} $directory/"
@@ -52,15 +49,19 @@ make_secrets() {
     # A file's group is that of the program that reads it: Outrider 65532, which the health checks of Redis are in too, Grafana 472.
     random | put_once 0640 0:65532 "$secrets/api_token"
     random | put_once 0640 0:472 "$secrets/grafana_password"
-    printf '%s\n' "${CF_DNS_API_TOKEN:-}" | put_unless_filled 0400 0:0 "$secrets/cf_api_token"
-    if writing && [ -n "${CF_DNS_API_TOKEN:-}" ] && [ "$(secret cf_api_token)" != "$CF_DNS_API_TOKEN" ]; then
+    if keeps_record; then
+        printf '%s\n' "${CF_DNS_API_TOKEN:-}" | put_unless_filled 0440 0:65532 "$secrets/cf_api_token"
+    else
+        printf '%s\n' "${CF_DNS_API_TOKEN:-}" | put_unless_filled 0400 0:0 "$secrets/cf_api_token"
+    fi
+    if ! writing && [ -n "${CF_DNS_API_TOKEN:-}" ] && [ -n "$(secret cf_api_token)" ] && [ "$(secret cf_api_token)" != "$CF_DNS_API_TOKEN" ]; then
         warn "$ROOT$secrets/cf_api_token has another token than CF_DNS_API_TOKEN, and keeps it. To change it, remove the file and run this again"
     fi
     shared_secret "${REDIS_PASSWORD:-}" | put_unless_filled 0640 0:65532 "$secrets/redis_password"
     if [ -n "${PEERS_TOKEN:-}" ] || makes_shared_secrets || [ -e "$ROOT$secrets/peers_token" ]; then
         shared_secret "${PEERS_TOKEN:-}" | put_unless_filled 0640 0:65532 "$secrets/peers_token"
     fi
-    if has_profile edge && ! outrider_orders && [ -z "${CF_DNS_API_TOKEN:-}" ] && writing && [ -z "$(secret cf_api_token)" ]; then
+    if has_profile edge && ! outrider_orders && [ -z "${CF_DNS_API_TOKEN:-}" ] && ! writing && ! has_dns_token; then
         warn "no token of Cloudflare for the DNS of ${SETTINGS[DOMAIN]}, so Traefik gets no certificate: sudo CF_DNS_API_TOKEN=your-token $HERE/bootstrap.sh"
     fi
 }

@@ -1,22 +1,28 @@
 # shellcheck shell=bash
-# What this node is: node.env first, then the environment, then a question, then a default. Sourced by bootstrap.sh and upgrade.sh.
+# What this node is: an option first, then node.env, the environment, what the host shows, a question, a default.
+# Sourced by bootstrap.sh and upgrade.sh.
 
-KEYS=(NODE NODE_ADDRESS NODES DOMAIN ACME_EMAIL ACME_CA PROFILES OUTRIDER_BUILD REDIS_PRIMARY REDIS_QUORUM LOKI_URL
-    TRAEFIK_READ_TIMEOUT BOLABADEN_ETC BOLABADEN_STATE CERTIFICATES)
+KEYS=(DOMAIN ACME_EMAIL NODE NODE_ADDRESS NODES ACME_CA PROFILES OUTRIDER_BUILD OUTRIDER_IMAGE REDIS_PRIMARY REDIS_QUORUM LOKI_URL
+    TRAEFIK_READ_TIMEOUT BOLABADEN_ETC BOLABADEN_STATE CERTIFICATES DISCOVERY REGISTRY DNS PUBLIC_ADDRESS)
 declare -A SETTINGS=()
 
-# shellcheck source=/dev/null
-. "$(dirname "${BASH_SOURCE[0]}")/certificates.sh"
+for part in certificates features options; do
+    # shellcheck source=/dev/null
+    . "$(dirname "${BASH_SOURCE[0]}")/$part.sh"
+done
 
 default_of() { # KEY
     case $1 in
-        NODE) hostname -f 2>/dev/null || true ;;
-        NODE_ADDRESS) private_address ;;
+        NODE) node_name "$(hostname -f 2>/dev/null || hostname)" ;;
+        NODE_ADDRESS) private_addresses | sed -n 1p ;;
         NODES) echo "${SETTINGS[NODE]}=${SETTINGS[NODE_ADDRESS]}" ;;
-        DOMAIN) echo "${SETTINGS[NODE]#*.}" ;;
+        DOMAIN) { hostname -f 2>/dev/null || true; } | sed -n 's/^[^.]*\.\(.*\..*\)/\1/p' ;;
         ACME_EMAIL) echo "admin@${SETTINGS[DOMAIN]}" ;;
         ACME_CA) echo https://acme-v02.api.letsencrypt.org/directory ;;
         CERTIFICATES) default_orderer ;;
+        DISCOVERY) default_discovery ;;
+        REGISTRY) default_registry ;;
+        DNS) default_dns ;;
         PROFILES) echo edge ;;
         OUTRIDER_BUILD) echo native ;;
         REDIS_PRIMARY) first_address ;;
@@ -28,15 +34,31 @@ default_of() { # KEY
     esac
 }
 
-# The first private address that is not Docker's own, as a suggestion.
-private_address() {
-    ip -o -4 addr show scope global 2>/dev/null | awk '$2 !~ /^(docker|br-|veth)/ { sub("/.*", "", $4); print $4 }' |
-        grep -E '^(10|192\.168|172\.(1[6-9]|2[0-9]|3[01])|100)\.' | head -n 1 || true
+# A host's name as a name in the domain.
+node_name() { # HOST NAME
+    local name=${1,,}
+    if [[ $name == *".${SETTINGS[DOMAIN],,}" ]]; then echo "$name"; else echo "${name%%.*}.${SETTINGS[DOMAIN],,}"; fi
 }
 
-# Those that only the operator knows; the others have a good default.
-must_be_known() { case $1 in NODE | NODE_ADDRESS | ACME_EMAIL | DOMAIN) return 0 ;; *) return 1 ;; esac }
-worth_a_question() { case $1 in NODES | PROFILES) return 0 ;; *) must_be_known "$1" ;; esac }
+# The host's private addresses but Docker's own. If a VPN has any, they alone count.
+private_addresses() {
+    { ip -o -4 addr show scope global 2>/dev/null || true; } | awk '
+        { sub("/.*", "", $4) }
+        $2 ~ /^(docker|br-|veth)/ || $4 !~ /^(10|192\.168|172\.(1[6-9]|2[0-9]|3[01])|100\.(6[4-9]|[7-9][0-9]|1[01][0-9]|12[0-7]))\./ { next }
+        $2 ~ /^(wg|tailscale|zt|nebula|wt)/ { vpn = vpn $4 "\n"; next }
+        { other = other $4 "\n" }
+        END { printf "%s", vpn ? vpn : other }'
+}
+
+# Whether the owner has to give that key, because the host does not show it. With --root the files are for another host.
+must_be_known() { # KEY
+    case $1 in
+        DOMAIN | ACME_EMAIL) return 0 ;;
+        NODE) [ -n "${ROOT:-}" ] || [[ $(default_of NODE) == localhost.* ]] ;;
+        NODE_ADDRESS) [ -n "${ROOT:-}" ] || [ "$(private_addresses | wc -l)" != 1 ] ;;
+        *) return 1 ;;
+    esac
+}
 
 explain() { # KEY
     case $1 in
@@ -44,9 +66,14 @@ explain() { # KEY
         NODE_ADDRESS) echo "its private address, at which the other nodes reach it" ;;
         NODES) echo "all nodes, as NAME=ADDRESS separated by blanks" ;;
         DOMAIN) echo "the domain of the services" ;;
-        ACME_EMAIL) echo "whom the certificate authority writes to" ;;
+        ACME_EMAIL) echo "your mail address for the certificate authority, whose terms you accept with it" ;;
         PROFILES) echo "what runs here: edge, redis, observability" ;;
         CERTIFICATES) echo "outrider or traefik" ;;
+        DISCOVERY) echo "yes or no" ;;
+        REGISTRY) echo "peers or own" ;;
+        DNS) echo "cloudflare or none" ;;
+        PUBLIC_ADDRESS) echo "the address at which visitors reach this node" ;;
+        OUTRIDER_IMAGE) echo "the name of a published image of outrider-edge" ;;
         OUTRIDER_BUILD) echo "native or jvm" ;;
         TRAEFIK_READ_TIMEOUT) echo "a time above zero, such as 90s, 10m or 2h" ;;
         *) echo "see node.env.example" ;;
@@ -61,6 +88,11 @@ pattern_of() { # KEY
         ACME_EMAIL) echo '^[^@[:space:]"]+@[^@[:space:]"]+$' ;;
         PROFILES) echo '^(edge|redis|observability)( (edge|redis|observability))*$' ;;
         CERTIFICATES) echo '^(outrider|traefik)$' ;;
+        DISCOVERY) echo '^(yes|no)$' ;;
+        REGISTRY) echo '^(peers|own)$' ;;
+        DNS) echo '^(cloudflare|none)$' ;;
+        PUBLIC_ADDRESS) echo '^[0-9A-Fa-f.:]*$' ;;
+        OUTRIDER_IMAGE) echo '^([A-Za-z0-9][A-Za-z0-9._/:@-]*)?$' ;;
         OUTRIDER_BUILD) echo '^(native|jvm)$' ;;
         REDIS_QUORUM) echo '^[1-9][0-9]?$' ;;
         TRAEFIK_READ_TIMEOUT) echo '^[1-9][0-9]{0,4}[smh]$' ;;
@@ -98,16 +130,17 @@ ask() { # KEY
 settle() { # FILE INPUT
     local key
     if [ -e "$1" ]; then read_settings "$1"; fi
+    for key in "${!GIVEN[@]}"; do SETTINGS[$key]=${GIVEN[$key]}; done
     for key in "${KEYS[@]}"; do
         if [ -z "${SETTINGS[$key]:-}" ]; then
             if [ -n "${!key:-}" ]; then
                 SETTINGS[$key]=$(words "${!key}")
-            elif [ "$2" = yes ] && worth_a_question "$key"; then
-                SETTINGS[$key]=$(ask "$key")
-            elif must_be_known "$key"; then
-                die "$key is not known ($(explain "$key")): write it into $1, or set it in the environment"
-            else
+            elif ! must_be_known "$key"; then
                 SETTINGS[$key]=$(default_of "$key")
+            elif [ "$2" = yes ]; then
+                SETTINGS[$key]=$(ask "$key")
+            else
+                die "$key is not known ($(explain "$key")): give it with $(option_of "$key"), or write it into $1"
             fi
         fi
         [[ ${SETTINGS[$key]} =~ $(pattern_of "$key") ]] ||
@@ -135,3 +168,6 @@ loki_address() {
 loki_host() { before_port "$(loki_address)"; }
 
 first_address() { sed 's/ .*//; s/.*=//' <<<"${SETTINGS[NODES]}"; }
+
+# Two secrets are the same on all nodes: made on the first of NODES, copied to the others.
+makes_shared_secrets() { [ "$(first_address)" = "${SETTINGS[NODE_ADDRESS]}" ]; }

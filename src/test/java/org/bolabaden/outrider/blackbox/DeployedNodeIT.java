@@ -50,13 +50,15 @@ class DeployedNodeIT {
     }
 
     @Test
-    void outriderFindsNoMistakeInANodeWhoseCertificatesItOrders() {
-        Bootstrapped node =
-                Bootstrapped.in(directory, Map.of("CF_DNS_API_TOKEN", "", "ACME_CA", "https://127.0.0.1:9/directory"));
+    void outriderFindsNoMistakeInANewNodeWithCertificatesDiscoveryAndARecord() {
+        Bootstrapped node = Bootstrapped.first(
+                directory, Map.of("CF_DNS_API_TOKEN", "secret", "ACME_CA", "https://127.0.0.1:9/directory"));
 
         Artefact.Ended lint = Artefact.runIn(node.etc(), "lint");
 
-        assertThat(node.etc().resolve("watcher.yaml")).content().contains("certificates: {email:");
+        assertThat(node.etc().resolve("watcher.yaml"))
+                .content()
+                .contains("certificates: {email:", "\ndiscovery:", "\ndns:");
         assertThat(lint.exit()).as(lint.out() + lint.err()).isZero();
     }
 

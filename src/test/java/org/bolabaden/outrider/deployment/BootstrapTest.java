@@ -63,7 +63,7 @@ class BootstrapTest {
     @Test
     void whatSomebodySpoiledIsPutRightAndWhatIsTheirsIsLeftAlone() throws IOException {
         Bootstrapped node = Bootstrapped.in(directory);
-        Path spoiled = node.etc().resolve("traefik/traefik.yml");
+        Path spoiled = node.etc().resolve("prometheus/outrider.rules.yml");
         Path theirs = node.etc().resolve("services.yaml");
         String before = Files.readString(spoiled);
         Files.writeString(spoiled, "spoiled");

@@ -18,16 +18,19 @@ import java.util.stream.Stream;
 
 /** A node that {@code bootstrap.sh --root} made in a directory. */
 public final class Bootstrapped {
-    /** A node of three with everything. */
-    private static final Map<String, String> NODE = Map.of(
-            "NODE", "node1.example.org",
-            "NODE_ADDRESS", "127.0.0.1",
-            "NODES", "node1.example.org=127.0.0.1 node2.example.org=127.0.0.2 node3.example.org=127.0.0.3",
-            "DOMAIN", "example.org",
-            "ACME_EMAIL", "admin@example.org",
-            "ACME_CA", "http://127.0.0.1:9/directory",
-            "PROFILES", "edge redis observability",
-            "CF_DNS_API_TOKEN", "secret");
+    /** A node of three with all profiles, and with the choices that a node of 0.1.0 has. */
+    private static final Map<String, String> NODE = Map.ofEntries(
+            Map.entry("NODE", "node1.example.org"),
+            Map.entry("NODE_ADDRESS", "127.0.0.1"),
+            Map.entry("NODES", "node1.example.org=127.0.0.1 node2.example.org=127.0.0.2 node3.example.org=127.0.0.3"),
+            Map.entry("DOMAIN", "example.org"),
+            Map.entry("ACME_EMAIL", "admin@example.org"),
+            Map.entry("ACME_CA", "http://127.0.0.1:9/directory"),
+            Map.entry("PROFILES", "edge redis observability"),
+            Map.entry("CERTIFICATES", "traefik"),
+            Map.entry("DISCOVERY", "no"),
+            Map.entry("REGISTRY", "own"),
+            Map.entry("CF_DNS_API_TOKEN", "secret"));
 
     private final Path root;
 
@@ -49,6 +52,24 @@ public final class Bootstrapped {
         settings.putAll(own);
         Ended ended = run(root, settings);
         assertThat(ended.exit()).as(ended.said()).isZero();
+        return new Bootstrapped(root);
+    }
+
+    /** Makes the first node of a fleet by the options alone, with every default of today. */
+    public static Bootstrapped first(Path root, Map<String, String> environment) {
+        Ended ended = run(
+                root,
+                environment,
+                "--domain=example.org",
+                "--email=admin@example.org",
+                "--name=node1.example.org",
+                "--address=10.8.0.1");
+        assertThat(ended.exit()).as(ended.said()).isZero();
+        return new Bootstrapped(root);
+    }
+
+    /** The node that another script has made there. */
+    static Bootstrapped at(Path root) {
         return new Bootstrapped(root);
     }
 

@@ -49,6 +49,7 @@ class ComposeTest {
     @Test
     void theProfilesHaveTheirServices() {
         assertThat(of("edge")).containsExactlyInAnyOrder("traefik", "haproxy", "outrider");
+        assertThat(of("discovery")).containsExactly("docker-filter");
         assertThat(of("redis")).containsExactlyInAnyOrder("redis", "sentinel");
         assertThat(of("observability")).containsExactlyInAnyOrder("prometheus", "loki", "alloy", "grafana");
         assertThat(services.values())

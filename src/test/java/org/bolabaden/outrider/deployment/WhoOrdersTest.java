@@ -23,7 +23,7 @@ class WhoOrdersTest {
 
     @Test
     void aNewNodeNeedsNoTokenOfCloudflareAndHasNoResolver() {
-        Bootstrapped node = Bootstrapped.in(directory, Map.of("CF_DNS_API_TOKEN", "", "ACME_CA", AUTHORITY));
+        Bootstrapped node = Bootstrapped.first(directory, Map.of("ACME_CA", AUTHORITY));
 
         assertThat(((Map<?, ?>) Deployment.yaml(node.etc().resolve("watcher.yaml"))).get("certificates"))
                 .isEqualTo(Map.of("email", "admin@example.org", "directory", AUTHORITY));

@@ -1,0 +1,75 @@
+# shellcheck shell=bash
+# What `outrider node add` brings to a host: these scripts, the images, the secrets and the registry. Sourced by node.sh.
+
+REMOTE_ETC=/etc/bolabaden
+REMOTE_BUNDLE=/var/lib/bolabaden/bundle
+
+# With the sources, so that the host can tell that the image is up to date, and a host with another processor can build its own.
+pack_bundle() {
+    local parts=("${HERE##*/}") part
+    for part in pom.xml mvnw .mvn .dockerignore src/main docs; do
+        if [ -e "$HERE/../$part" ]; then parts+=("$part"); fi
+    done
+    tar -C "$HERE/.." --exclude="${HERE##*/}/.env" --exclude="${HERE##*/}/compose.override.yaml" \
+        --transform "s|^${HERE##*/}|helm-free-deploy|" -czf "$WORK/bundle.tgz" "${parts[@]}"
+}
+
+# Runs on the host, and leaves nothing there.
+check_from_bundle() { # OPTION...
+    directory=$(mktemp -d)
+    trap 'rm -rf "$directory"' EXIT
+    tar -C "$directory" --no-same-owner -xz --wildcards 'helm-free-deploy*'
+    bash "$directory/helm-free-deploy/bootstrap.sh" --check --no-input "$@"
+}
+
+# Runs on the host.
+unpack_bundle() { # DIRECTORY
+    rm -rf "$1.next"
+    mkdir -p "$1.next"
+    tar -C "$1.next" --no-same-owner -xz
+    rm -rf "$1"
+    mv "$1.next" "$1"
+}
+
+# Runs on the host. A file that is there stays: the secrets are the same, and the registry comes from the peers by now.
+unpack_settings() { # DIRECTORY
+    mkdir -p "$1"
+    incoming=$(mktemp -d "$1/.incoming-XXXXXX")
+    trap 'rm -rf "$incoming"' EXIT
+    tar -C "$incoming" --numeric-owner -xp
+    if [ -e "$1/registry/services.yaml" ]; then rm -rf "$incoming/registry"; fi
+    tar -C "$incoming" -c . | tar -C "$1" --numeric-owner --skip-old-files -xp
+}
+
+bring_settings() { # TARGET
+    local part parts=()
+    for part in registry ca.pem ssh-targets secrets/{peers_token,redis_password,cf_api_token,registry}; do
+        if [ -e "${SETTINGS[BOLABADEN_ETC]}/$part" ]; then parts+=("$part"); fi
+    done
+    tar -C "${SETTINGS[BOLABADEN_ETC]}" --exclude='*.sync-conflict-*' --numeric-owner -c "${parts[@]}" |
+        call_on "$1" unpack_settings $REMOTE_ETC
+}
+
+own_image() { if is_published; then echo "${SETTINGS[OUTRIDER_IMAGE]}"; else edge_image; fi; }
+
+# Tells one build of Outrider from another, also where two hosts' Dockers give an image different ids.
+BUILD_FORMAT="{{index .Config.Labels \"$SOURCES_LABEL\"}}/{{index .Config.Labels \"org.opencontainers.image.version\"}}"
+
+# The images that this node has and the host lacks.
+images_to_bring() { # TARGET PROFILES
+    local image programs='traefik|haproxy' there
+    if [[ " $2 " != *" edge "* ]]; then programs=haproxy; fi
+    if [[ " $2 " == *" redis "* ]]; then programs+='|redis'; fi
+    if [ "$(on "$1" docker image inspect -f "$BUILD_FORMAT" "$(own_image)" 2>/dev/null)" != "$(property "$(own_image)" "$BUILD_FORMAT")" ]; then
+        own_image
+    fi
+    there=$(on "$1" docker images --format '{{.Repository}}:{{.Tag}}')
+    sed -En "s,^ *image: docker.io/library/(($programs):.*),\1,p" "$HERE/compose.yaml" | sort -u | while read -r image; do
+        if has_image "$image" && ! grep -qxF "$image" <<<"$there"; then echo "$image"; fi
+    done
+} </dev/null
+
+# With the lowest priority, because this node serves visitors meanwhile.
+bring_images() { # TARGET IMAGE...
+    docker save "${@:2}" | nice -n 19 gzip -1 | on "$1" docker load -q >/dev/null
+}

@@ -1,0 +1,78 @@
+# shellcheck shell=bash
+# Who is in the fleet. The registry says so, and each host's node.env and proxies follow it. Sourced by node.sh.
+
+outrider() { /usr/local/bin/outrider "$@" </dev/null; }
+
+# NAME=ADDRESS of each node in the registry, separated by blanks.
+registry_members() { outrider node list | awk '{ printf "%s%s=%s", (NR > 1 ? " " : ""), $1, $2 }'; }
+
+MEMBERS=''
+check_fleet() {
+    local etc=${SETTINGS[BOLABADEN_ETC]}
+    if ! registry_travels || has_other_distribution; then
+        die "this needs a registry that travels between the nodes: see \"A fleet of 0.1.0\" and \"A host by hand\" in docs/install.md"
+    fi
+    command -v ssh >/dev/null || die "no program ssh: sudo apt install openssh-client"
+    outrider status --live &>/dev/null || die "Outrider does not run on this host: sudo $HERE/bootstrap.sh starts it"
+    MEMBERS=$(registry_members) || die "the registry has a mistake, see above; correct it first"
+    [[ $MEMBERS =~ $(pattern_of NODES) ]] || die "each node in $etc/services.yaml needs an IP address, and there are: $MEMBERS"
+    [[ " $MEMBERS " == *" ${SETTINGS[NODE]}=${SETTINGS[NODE_ADDRESS]} "* ]] ||
+        die "$etc/services.yaml does not name this node, expected ${SETTINGS[NODE]} at ${SETTINGS[NODE_ADDRESS]} under nodes"
+}
+
+# The members but these, as NAME=ADDRESS on a line each.
+members_but() { # NAME...
+    local member
+    for member in $MEMBERS; do
+        if [[ " $* " != *" ${member%%=*} "* ]]; then echo "$member"; fi
+    done
+}
+
+# Gives this host's node.env the registry's nodes, and has bootstrap.sh bring the proxies into line. AWAITED is +NAME or -NAME: the
+# registry that has or lacks that node may still be on its way here.
+sync_here() { # AWAITED SENTINELS
+    local until=$((SECONDS + 30)) members sign
+    while members=$(registry_members); do
+        sign=-
+        if [[ " $members" == *" ${1:1}="* ]]; then sign=+; fi
+        if [ -z "$1" ] || [ "${1:0:1}" = $sign ]; then break; fi
+        [ $SECONDS -lt $until ] || die "the changed registry does not arrive at ${SETTINGS[NODE]}: sudo outrider status says why"
+        sleep 0.5
+    done
+    [ -n "$members" ] || die "the registry has a mistake, see above; correct it first"
+    if [ "$members" != "${SETTINGS[NODES]}" ] || [ -e "$(unfinished)" ] || [ "$2" = no ]; then
+        REPLICA_PATIENCE=120 "$HERE/bootstrap.sh" --no-input --nodes "$members"
+    fi
+    SETTINGS[NODES]=$members
+    if has_profile redis && { [ "$2" = yes ] || [ -z "$1" ]; }; then forget_removed_sentinels; fi
+}
+
+# Runs `outrider node sync` with these options on that member, and keeps what it says.
+sync_on() { # NAME=ADDRESS OPTION...
+    if [ "${1%%=*}" = "${SETTINGS[NODE]}" ]; then
+        "$HERE/node.sh" sync "${@:2}"
+    else
+        on "$(target_of "$1")" /usr/local/bin/outrider node sync "${@:2}"
+    fi &>"$WORK/sync-${1%%=*}" </dev/null
+}
+
+declare -A SYNCS=()
+begin_syncs() { # AWAITED NAME=ADDRESS...
+    local member
+    for member in "${@:2}"; do
+        sync_on "$member" --await "$1" &
+        SYNCS[${member%%=*}]=$!
+    done
+}
+
+await_syncs() { # WHAT THEY THEN DO
+    local name
+    for name in $(printf '%s\n' "${!SYNCS[@]}" | sort); do
+        if wait "${SYNCS[$name]}"; then ok "$name $1"; else sync_failed "$name"; fi
+    done
+}
+
+sync_failed() { # NAME
+    tail -n 4 "$WORK/sync-$1" | sed 's/^/    /' >&2
+    fail "the proxies of $1 do not know of the change, see above" "run this again, or on $1: sudo outrider node sync"
+}

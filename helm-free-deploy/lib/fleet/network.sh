@@ -1,0 +1,77 @@
+# shellcheck shell=bash
+# Whether a new host and the nodes reach each other on the private network. Sourced by node.sh.
+
+# Says why that port does not answer a request which fills several packets; says nothing if it does. A tunnel with a wrong MTU passes
+# the small packets of a handshake and loses the large ones.
+why_unreachable() { # ADDRESS PORT
+    local status=0
+    # shellcheck disable=SC2016 # for the inner shell
+    timeout 3 bash -c 'exec 3<>"/dev/tcp/$1/$2"' - "$1" "$2" 2>/dev/null || status=$?
+    case $status in
+        0) ;;
+        124) echo "there is no answer" && return ;;
+        *) echo "the connection is refused, or there is no route" && return ;;
+    esac
+    # shellcheck disable=SC2016
+    timeout 5 bash -c 'exec 3<>"/dev/tcp/$1/$2"
+        printf "GET /health/live HTTP/1.0\r\nX-Filling: %06000d\r\n\r\n" 0 >&3; read -r -n 1 <&3; true' - "$1" "$2" 2>/dev/null ||
+        echo "it connects, but large packets are lost: lower the MTU of the private network"
+}
+
+# Answers at those ports until standard input ends, in place of the programs that do not run yet. A port that is taken answers itself.
+stand_in() { # ADDRESS PORT...
+    # shellcheck disable=SC2016 # Perl's
+    perl -MIO::Socket::IP -MIO::Select -e '
+        my ($address, @ports) = @ARGV;
+        my $waiting = IO::Select->new(\*STDIN, grep { $_ }
+            map { IO::Socket::IP->new(LocalHost => $address, LocalPort => $_, Listen => 16, ReuseAddr => 1) } @ports);
+        $SIG{PIPE} = $SIG{CHLD} = "IGNORE"; $| = 1; alarm 120; print "ready\n";
+        while (my @ready = $waiting->can_read) {
+            for my $socket (@ready) {
+                exit if $socket == \*STDIN;
+                my $client = $socket->accept or next;
+                next if fork;
+                close $_ for $waiting->handles; alarm 6;
+                while (<$client>) { last if /^\r$/ }
+                print $client "HTTP/1.0 503 Not yet\r\n\r\n";
+                exit;
+            }
+        }' "$@"
+}
+
+# A missing link to a third node is no fault: requests go round it.
+judge_link() { # FROM TO ADDRESS PORT WHY NEEDED
+    if [ -z "$5" ]; then return; fi
+    if [ "$6" = yes ]; then
+        fail "$1 does not reach $2 at $3, port $4: $5" "let the firewalls pass TCP 80, 443 and 9180 between the nodes; see docs/private-network.md"
+    else
+        warn "$1 does not reach $2 at $3, port $4: $5. Visitors' requests will go by way of another node"
+    fi
+}
+
+check_network() { # TARGET NAME ADDRESS
+    local member name port needed before=$FAILED why ready listener
+    coproc LISTENER { call_on "$1" stand_in "$3" 9180 443 2>/dev/null; }
+    listener=$LISTENER_PID
+    if ! read -r -t 15 ready <&"${LISTENER[0]:-0}"; then
+        ready=no
+        warn "$2 has no Perl, so whether the nodes reach it is known only when it runs"
+    fi
+    for member in $(members_but "$2"); do
+        name=${member%%=*} needed=no
+        if [ "$name" = "${SETTINGS[NODE]}" ]; then needed=yes; fi
+        for port in 9180 443; do
+            judge_link "$2" "$name" "${member#*=}" $port "$(call_on "$1" why_unreachable "${member#*=}" $port </dev/null)" $needed
+            why=''
+            if [ "$ready" = ready ] && [ $needed = yes ]; then
+                why=$(why_unreachable "$3" $port)
+            elif [ "$ready" = ready ] && [ -n "${REACHED[$name]:-}" ]; then
+                why=$(call_on "${REACHED[$name]}" why_unreachable "$3" $port </dev/null)
+            fi
+            judge_link "$name" "$2" "$3" $port "$why" $needed
+        done
+    done
+    if [ -n "${LISTENER[1]:-}" ]; then eval "exec ${LISTENER[1]}>&-"; fi
+    wait "$listener" || true
+    if [ "$FAILED" -eq "$before" ]; then ok "$2 and ${SETTINGS[NODE]} reach each other"; fi
+}

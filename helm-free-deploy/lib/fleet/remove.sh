@@ -1,0 +1,106 @@
+# shellcheck shell=bash
+# `outrider node remove`. The node stays in ssh-targets until the last step is done, so a second run finds it although the registry has
+# forgotten it. Sourced by node.sh.
+
+# How long resolvers keep a record that bootstrap.sh has configured.
+RECORD_SECONDS=60
+
+# NAME=ADDRESS of the node with that name, first label, address or ssh target. The address is empty once the registry lacks the node.
+find_member() { # WORD
+    local word=${1,,} name target found=''
+    while read -r name target; do
+        if [ "$target" = "$1" ]; then word=$name; fi
+    done < <(cat "$(targets_file)" 2>/dev/null)
+    word=${word#*@}
+    for member in $MEMBERS $(sed 's/ .*/=/' "$(targets_file)" 2>/dev/null) ${SETTINGS[NODES]}; do
+        name=${member%%=*}
+        if [[ " $name ${name%%.*} ${member#*=} " == *" $word "* && " $found" != *" $name="* ]]; then found+="${found:+ }$member"; fi
+    done
+    [ -n "$found" ] || die "the fleet has no node '$1', expected one of: $(words "$(members_but | sed 's/=.*//')")"
+    [[ $found != *' '* ]] || die "'$1' may be any of $found; give the whole name"
+    echo "$found"
+}
+
+is_member() { [[ " $MEMBERS" == *" $1="* ]]; } # NAME
+
+# A node whose Outrider is not heard may still serve, so it is drained too; there the drain may fail.
+drain_node() { # NAME ALIVE
+    local options=(--kind node --for 1h --reason "outrider node remove" --wait --timeout 10s) exit=0
+    if [ "$FORCE" = yes ] || [ "$2" = no ]; then options+=(--force); fi
+    if has_profile redis && [ "$2" = yes ]; then options+=(--move-primary); fi
+    outrider drain "$1" "${options[@]}" || exit=$?
+    if [ $exit -gt 1 ] && [ "$2" = yes ]; then
+        die "nothing was changed: $1 cannot be drained, see above. Move what only it serves, or give --force"
+    fi
+}
+
+# Visitors go on coming for as long as their resolvers keep the record.
+withdraw_record() { # NAME ALIVE
+    outrider dns withdraw "$1" || step_failed "the DNS record of $1 stays"
+    if [ "$2" = yes ] && [ "$NOW" = no ]; then
+        say "waiting $RECORD_SECONDS s for visitors that still have its address"
+        sleep $RECORD_SECONDS
+    fi
+}
+
+erase_node() { # NAME
+    local exit=0
+    outrider node erase "$1" || exit=$?
+    if [ $exit -eq 1 ]; then outrider render --allow-shrink >/dev/null && exit=0; fi
+    [ $exit -eq 0 ] || step_failed "the registry cannot be changed"
+}
+
+say_how_to_remove() { # NAME ALIVE REACHED
+    say "$(if [ "$DRY" = yes ]; then echo would; else echo will; fi) remove $1$(if [ "$2" = no ]; then echo ", which is not heard"; fi):"
+    if is_member "$1"; then
+        step "drain it$(if has_profile redis; then echo ", and move Redis' primary if it has that"; fi)"
+        if watcher_has '^dns:'; then step "withdraw its DNS record"; fi
+        step "take it and its backends out of the registry"
+    fi
+    step "end Traefik's trust in it on $(words "$(members_but "$1" | sed 's/=.*//')")"
+    if [ "$3" = yes ]; then step "uninstall Outrider there; its other containers go on running"; fi
+}
+
+# Runs on the host. A second run finds the command gone.
+uninstall_there() { if grep -qs 'Made by bootstrap.sh' /usr/local/bin/outrider; then /usr/local/bin/outrider uninstall --yes --force; fi; }
+
+remove_node() { # WORD
+    local removed name alive=no reached=no member others=()
+    removed=$(find_member "$1") || exit
+    name=${removed%%=*}
+    [ "$name" != "${SETTINGS[NODE]}" ] || die "$name is this node. Run this on another node; on the last one: sudo outrider uninstall"
+    if awk -v name="$name" '$1 == name && $2 == "up" { up = 1 } END { exit !up }' < <(outrider peers); then alive=yes; fi
+    if reach "$removed"; then reached=yes; fi
+    readarray -t others < <(members_but "$name")
+    for member in $(members_but "$name" "${SETTINGS[NODE]}"); do
+        reach "$member" || warn "ssh does not get to ${member%%=*}: $(why_no_connection)"
+    done
+    outrider node erase --dry-run "$name" || die "nothing was changed"
+    say_how_to_remove "$name" $alive $reached
+    if [ "$DRY" = yes ]; then return; fi
+
+    if is_member "$name"; then
+        drain_node "$name" $alive
+        note_target "$name" "$(target_of "$removed")"
+        if watcher_has '^dns:'; then withdraw_record "$name" $alive; fi
+        erase_node "$name"
+    fi
+    begin_syncs "-$name" "${others[@]}"
+    # The last Redis must stop wanting a replica before that replica ends.
+    if [ ${#others[@]} -eq 1 ]; then await_syncs "has forgotten $name" && SYNCS=(); fi
+    if [ $reached = yes ]; then
+        call_on "${REACHED[$name]}" uninstall_there </dev/null 2>&1 | said_by "$name" || fail "$name is not uninstalled, see above" "run this again"
+    fi
+    await_syncs "has forgotten $name"
+    # One after the other, so that the other Sentinels can still elect a primary.
+    for member in "${others[@]}"; do
+        if has_profile redis && [ "$FAILED" -eq 0 ]; then sync_on "$member" --await "-$name" --sentinel || sync_failed "${member%%=*}"; fi
+    done
+    [ "$FAILED" -eq 0 ] || exit 1
+    note_target "$name"
+    say "$name is removed, and $(wc -w <<<"${others[*]}") remain"
+    if ! watcher_has '^dns:'; then say "take its address out of the DNS records of ${SETTINGS[DOMAIN]}, if you have not done so"; fi
+    if [ $reached = no ]; then
+        warn "ssh did not get to $name, which still has the fleet's secrets. If it comes back, run there: sudo outrider uninstall --force"
+    fi
+}

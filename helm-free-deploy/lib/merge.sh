@@ -1,0 +1,56 @@
+# shellcheck shell=bash
+# Files that both bootstrap.sh and the node's owner write. bootstrap.sh keeps a copy of what it has made, and carries the owner's changes
+# over to the next version by a three-way merge. Sourced by bootstrap.sh.
+
+# The lines with the nodes' addresses are merged as one word, so that a new node never conflicts with a line beside them.
+NODE_MARK='# a node, kept by bootstrap.sh'
+
+fold_nodes() {
+    awk -v mark="$NODE_MARK" '
+        index($0, mark) { if (!folded) { match($0, /^ */); print substr($0, 1, RLENGTH) "@TRUSTED_NODES@" } folded = 1; next }
+        { folded = 0; sub(/\r$/, ""); print }'
+}
+
+unfold_nodes() {
+    awk -v mark="$NODE_MARK" -v nodes="${SETTINGS[NODES]}" '
+        !/^ *@TRUSTED_NODES@$/ { print; next }
+        { match($0, /^ */); indent = substr($0, 1, RLENGTH); count = split(nodes, node, " ")
+          for (i = 1; i <= count; i++) { sub(/.*=/, "", node[i]); print indent "- \"" node[i] "\"  " mark } }'
+}
+
+# What an earlier release made of that template: the version that is nearest to the node's file.
+made_by_release() { # TEMPLATE FILE
+    local candidate best=$1 distance least
+    least=$(fill "$1" | for_discovery | { diff - "$2" || true; } | wc -l)
+    for candidate in "$HERE"/released/*/"$1"; do
+        if [ ! -e "$candidate" ]; then continue; fi
+        distance=$(fill "${candidate#"$HERE/"}" | { diff - "$2" || true; } | wc -l)
+        if [ "$distance" -lt "$least" ]; then best=${candidate#"$HERE/"} least=$distance; fi
+    done
+    fill "$best" | for_discovery
+}
+
+# Standard input is the new version. The checksum changes with the owner's edits too, so that the program is told of them.
+put_merged() { # TEMPLATE PATH
+    local file=$ROOT$2 made=${SETTINGS[BOLABADEN_STATE]}/made/${2##*/} work
+    work=$(mktemp -d)
+    cat >"$work/new"
+    if [ ! -s "$file" ]; then
+        cp "$work/new" "$work/merged"
+    else
+        if [ -e "$ROOT$made" ]; then cat "$ROOT$made"; else made_by_release "$1" "$file"; fi >"$work/made"
+        fold_nodes <"$file" >"$work/yours"
+        if ! diff3 -m -E -L yours -L before -L new "$work/yours" "$work/made" "$work/new" >"$work/merged"; then
+            sed -n '/^<<<<<<< /,/^>>>>>>> /s/^/    /p' "$work/merged" >&2
+            rm -r "$work"
+            die "nothing was changed: your change of $file touches lines that change now, see above." \
+                "Write the new lines in place of yours, run this again, and then make your change anew"
+        fi
+    fi
+    unfold_nodes <"$work/merged" | put 0644 0:0 "$2"
+    put 0644 0:0 "$made" <"$work/new"
+    unfold_nodes <"$work/merged" | sha256sum | put 0644 0:0 "$made.sha256"
+    rm -r "$work"
+}
+
+is_merged_anew() { touched "${SETTINGS[BOLABADEN_STATE]}/made/$1.sha256"; } # FILE NAME

@@ -1,0 +1,112 @@
+#!/bin/bash
+# Removes from this host what bootstrap.sh has made, and says what it leaves. Your own containers go on running.
+#
+#   outrider uninstall [--dry-run] [--yes] [--purge] [--force]
+#
+#   --dry-run   only say what would be done
+#   --yes       do not ask
+#   --purge     keep nothing; else your settings and the data of Redis, Prometheus, Loki and Grafana are put aside
+#   --force     also if this node is one of several; `outrider node remove` on another node is the way that loses no visitor
+#
+# Exit codes: 0 done, 1 a step failed: run it again, 2 bad usage, or it was not to go on.
+set -euo pipefail
+
+HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
+for part in messages settings files host containers; do
+    # shellcheck source=/dev/null
+    . "$HERE/lib/$part.sh"
+done
+ENV_FILE=${BOLABADEN_ETC:-/etc/bolabaden}/node.env
+DRY=no YES=no PURGE=no FORCE=no
+
+for argument in "$@"; do
+    case $argument in
+        --dry-run) DRY=yes ;;
+        --yes) YES=yes ;;
+        --purge) PURGE=yes ;;
+        --force) FORCE=yes ;;
+        -h | --help) usage "${BASH_SOURCE[0]}" && exit ;;
+        *) die "unknown argument '$argument'; see --help" ;;
+    esac
+done
+[ "$(id -u)" -eq 0 ] || die "has to be root: sudo outrider uninstall"
+[ -r "$ENV_FILE" ] || die "this host is no node: there is no $ENV_FILE"
+settle "$ENV_FILE" no
+ETC=${SETTINGS[BOLABADEN_ETC]} STATE=${SETTINGS[BOLABADEN_STATE]}
+KEPT=$STATE/kept-$(date +%Y%m%d-%H%M%S)
+# Only these go, because BOLABADEN_STATE may be a directory that has other things too.
+DATA=(redis prometheus loki grafana)
+WORKING=(traefik haproxy-run outrider sentinel alloy docker-filter made bundle.next .unfinished)
+
+own_images() { docker images --format '{{.Repository}}:{{.Tag}}' | grep -E '^outrider(-edge)?:[^<]' || true; }
+
+say_plan() {
+    say "$(if [ $DRY = yes ]; then echo would; else echo will; fi) do this, in this order:"
+    step "stop and remove the containers $(words "$(awk '{ print $6 }' <<<"$SEEN" | sort)")"
+    step "remove Outrider's images"
+    if [ $PURGE = no ]; then step "put your settings, without the fleet's secrets and keys, and the data of ${DATA[*]} into $KEPT"; fi
+    step "remove all else in $ETC, Outrider's files in $STATE, /etc/sysctl.d/60-outrider.conf and $COMMAND"
+}
+
+agree() {
+    local answer=no
+    if [ $YES = yes ]; then return; fi
+    if [ -t 0 ]; then read -r -p "uninstall: this host then serves no visitors. Go on? [y/N] " answer || true; fi
+    [[ $answer =~ ^[yY] ]] || die "this node is as it was. To go on: sudo outrider uninstall --yes"
+}
+
+remove_containers() {
+    local containers images
+    readarray -t containers < <(awk 'NF { print $1 }' <<<"$SEEN")
+    if [ ${#containers[@]} -gt 0 ]; then docker stop "${containers[@]}" >/dev/null && docker rm -v "${containers[@]}" >/dev/null || return; fi
+    readarray -t images < <(own_images)
+    if [ ${#images[@]} -gt 0 ]; then docker rmi "${images[@]}" >/dev/null || warn "an image of Outrider is in use, and stays"; fi
+}
+
+put_aside() {
+    local name
+    install -d -m 700 "$KEPT" "$KEPT/etc"
+    tar -C "$ETC" -c --exclude=./secrets/{peers_token,redis_password,cf_api_token,api_token} --exclude='./traefik/dynamic/outrider-*' \
+        --exclude=./traefik/dynamic/bolabaden.yaml --exclude=./haproxy/conf.d/'outrider*' . | tar -C "$KEPT/etc" -xp
+    # It has the fleet's password.
+    rm -f "$STATE/redis/redis.conf"
+    for name in "${DATA[@]}"; do
+        if [ -n "$(ls -A "$STATE/$name" 2>/dev/null)" ]; then mv "$STATE/$name" "$KEPT/"; fi
+    done
+}
+
+# node.env and the command go last, so that an interrupted run can be repeated.
+remove_files() {
+    local name
+    for name in "${DATA[@]}" "${WORKING[@]}"; do rm -rf "${STATE:?}/$name"; done
+    if [ $PURGE = yes ]; then rm -rf "$STATE"/kept-*; fi
+    if [ -L "$HERE/.env" ]; then rm "$HERE/.env"; fi
+    rm -f /etc/sysctl.d/60-outrider.conf
+    find "$ETC/" -mindepth 1 ! -path "$ETC/node.env" -delete
+    if grep -qs 'Made by bootstrap.sh' "$COMMAND"; then rm "$COMMAND"; fi
+    rm -rf "$ETC/node.env" "$STATE/bundle"
+    rmdir "$ETC" "$STATE" 2>/dev/null || true
+}
+
+say_what_is_left() {
+    say "Outrider is gone from this host. These are left:"
+    if [ $PURGE = no ]; then echo "    $KEPT"; fi
+    echo "    your own containers, the images of Traefik, HAProxy and the other programs, and Docker's build cache"
+    echo "    the kernel setting $(nonlocal_bind), until the next boot"
+    if [ -d "$HERE" ]; then echo "    the checkout $(dirname "$HERE")"; fi
+    if keeps_record && [ "$(node_count)" -eq 1 ]; then echo "    this node's records of ${SETTINGS[DOMAIN]} at Cloudflare"; fi
+}
+
+if [ "$(node_count)" -gt 1 ] && [ $FORCE = no ]; then
+    die "${SETTINGS[NODE]} is one of $(node_count) nodes. Run on another node: sudo outrider node remove ${SETTINGS[NODE]}; or give --force"
+fi
+docker version &>/dev/null || die "Docker's daemon does not answer, so the containers cannot be removed: sudo systemctl start docker"
+look
+say_plan
+if [ $DRY = yes ]; then exit; fi
+agree
+cd /
+remove_containers || { fail "the containers cannot be removed, see above" "run this again" && exit 1; }
+if [ $PURGE = no ]; then put_aside; fi
+remove_files
+say_what_is_left
