@@ -36,6 +36,11 @@ final class DockerHost implements Door {
         """.formatted(PublicDns.ADDRESS, hosts.internet().root()));
     }
 
+    /** Root of every other host may then log in here. */
+    void serveSsh() {
+        hosts.tool(30, "ssh", name());
+    }
+
     /** What a script of bash says there; it has to succeed. */
     String sh(String script) {
         return Debian.succeed(
@@ -58,6 +63,7 @@ final class DockerHost implements Door {
     void boot() {
         hosts.tool(120, "up", name());
         connect();
+        serveSsh();
     }
 
     /** As {@code systemctl restart docker} does. */

@@ -46,6 +46,7 @@ final class DockerHosts implements AutoCloseable {
             up = true;
         }
         host.connect();
+        host.serveSsh();
         return host;
     }
 

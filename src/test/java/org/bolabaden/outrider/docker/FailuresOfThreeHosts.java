@@ -62,9 +62,13 @@ class FailuresOfThreeHosts {
         Outcome outcome = new Scenario(nodes, "upgrade.sh on all three hosts in turn")
                 .happens(() -> {
                     for (DockerHost node : nodes.three()) {
-                        nodes.reader().type(node, "sudo helm-free-deploy/upgrade.sh 2>&1");
+                        if (node == nodes.first()) {
+                            nodes.reader().type(node, "sudo helm-free-deploy/upgrade.sh 2>&1");
+                        } else {
+                            nodes.add(node);
+                        }
                         assertThat(node.sh("docker ps -q --filter label=version=next"))
-                                .hasLineCount(5);
+                                .hasLineCount(6);
                         nodes.awaitWell();
                     }
                 })
@@ -190,6 +194,28 @@ class FailuresOfThreeHosts {
                     .mended(() -> {})
                     .lostNothingButAtTheDoorOf(node, Nodes.SITE);
         }
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void theNodeWithRedisPrimaryIsRemovedAndTheSentinelsForgetIt() throws Exception {
+        nodes.awaitWell();
+        DockerHost removed = nodes.node(3);
+        String primary =
+                "docker exec bolabaden-sentinel-1 redis-cli -h 10.8.0.1 -p 26379 sentinel master redis-main | xargs";
+        nodes.node(1)
+                .sh("for other in 1 2; do outrider drain node$other.example.org --move-primary --force --for 1m; done;"
+                        + " outrider undrain node1.example.org; outrider undrain node2.example.org");
+        nodes.awaitWell();
+        assertThat(nodes.node(1).sh(primary)).contains(" ip " + removed.address() + " ");
+
+        nodes.reader().follow(nodes.node(1), Guide.section("Remove a node"));
+
+        assertThat(nodes.node(1).sh(primary))
+                .contains(" flags master ", " num-slaves 1 ", " num-other-sentinels 1 ")
+                .doesNotContain(removed.address());
+        assertThat(nodes.redis(nodes.node(2), "SET after removal")).contains("OK");
+        assertThat(nodes.node(2).sh("cat /etc/bolabaden/services.yaml")).doesNotContain("node3", removed.address());
     }
 
     @Test

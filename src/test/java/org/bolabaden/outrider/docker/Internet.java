@@ -11,6 +11,7 @@ import org.bolabaden.outrider.acceptance.NginxConfiguration;
 import org.bolabaden.outrider.acceptance.PublicDns;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.blackbox.Namespaces;
+import org.bolabaden.outrider.dns.update.CloudflareStandIn;
 
 /**
  * What a node of the manual asks on the internet, under its own names and addresses: the public name servers, Let's Encrypt, and
@@ -25,6 +26,8 @@ final class Internet implements AutoCloseable {
 
     private final Authority authority;
     private final PublishedRecords records;
+    private final Path cloudflare;
+    private final Path roots;
 
     Internet(Namespaces network, Path parent) throws IOException {
         Path directory = Files.createDirectories(parent.resolve("internet"));
@@ -41,7 +44,11 @@ final class Internet implements AutoCloseable {
                         "cloudflare.com",
                         "api IN A " + PublicDns.ADDRESS));
         authority = new Authority(network, HOST, directory, VALIDITY);
-        Path cloudflare = directory.resolve("cloudflare.sock");
+        roots = Files.writeString(
+                directory.resolve("roots.pem"),
+                Files.readString(authority.root())
+                        + Files.readString(Debian.cache().resolve("docker").resolve("internet.pem")));
+        cloudflare = directory.resolve("cloudflare.sock");
         records = new PublishedRecords(network, dns, cloudflare);
         openDoors(network, directory.resolve("doors"), cloudflare);
     }
@@ -66,7 +73,25 @@ final class Internet implements AutoCloseable {
 
     /** Gives the domain and every name in it these addresses. */
     void publish(List<DockerHost> nodes) {
-        records.addresses(nodes.stream().map(DockerHost::address).toList());
+        publishAddresses(nodes.stream().map(DockerHost::address).toList());
+    }
+
+    void publishAddresses(List<String> addresses) {
+        records.addresses(addresses);
+    }
+
+    CloudflareStandIn cloudflare() {
+        return records.cloudflare();
+    }
+
+    /** Where every host reaches Cloudflare's API without TLS. */
+    Path cloudflareSocket() {
+        return cloudflare;
+    }
+
+    /** The root of Let's Encrypt's certificates, and the certificate of its own address. */
+    Path roots() {
+        return roots;
     }
 
     /** The root of the certificates that Let's Encrypt gives, which visitors trust. */

@@ -18,6 +18,7 @@ import org.bolabaden.outrider.acceptance.Request;
 import org.bolabaden.outrider.acceptance.Traffic;
 import org.bolabaden.outrider.acceptance.Visits;
 import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.dns.update.CloudflareStandIn;
 
 /**
  * Hosts that somebody has made nodes of by docs/install.md: first one, which grows to three with a Redis and a Sentinel on each. The
@@ -26,13 +27,11 @@ import org.bolabaden.outrider.blackbox.Debian;
 final class Nodes implements Cluster, AutoCloseable {
     static final String SITE = "www.example.org";
     static final boolean JVM = System.getProperty("outrider.artefact", "jvm").equals("jvm");
-    // What sed does to node.env for it.
-    static final String CHOOSE_BUILD = JVM ? "s/^#OUTRIDER_BUILD=.*/OUTRIDER_BUILD=jvm/" : "";
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final int COUNT = 3;
 
     private final DockerHosts hosts;
-    private final Path checkout;
+    private final Checkout checkout;
     private final Reader reader;
     private final List<DockerHost> nodes = new ArrayList<>();
     private final Report report = new Report("docker");
@@ -41,20 +40,9 @@ final class Nodes implements Cluster, AutoCloseable {
 
     Nodes() {
         try {
-            Path built = JVM
-                    ? Path.of(System.getProperty("outrider.build.directory", "target"), "quarkus-app")
-                    : Debian.executable();
             hosts = new DockerHosts();
-            checkout = hosts.directory().resolve("outrider");
-            Debian.succeed(60, "git", "clone", "-q", ".", checkout.toString());
-            // So that no host has to build it.
-            Debian.succeed(
-                    30,
-                    "cp",
-                    "-r",
-                    built.toString(),
-                    Files.createDirectory(checkout.resolve("target")).toString());
-            reader = new Reader(checkout, hosts.directory().resolve("hosts"));
+            checkout = Checkout.on(hosts);
+            reader = new Reader(checkout.directory(), hosts);
         } catch (IOException failed) {
             throw new AssertionError(failed);
         }
@@ -66,7 +54,8 @@ final class Nodes implements Cluster, AutoCloseable {
             DockerHost host = another();
             // As on many a host.
             host.sh("docker run -d -p 127.0.0.1:8080:80 nginx:1.29");
-            saidAtFirst = reader.follow(host, Guide.section("One host"));
+            saidAtFirst = new ArrayList<>(reader.follow(host, Guide.section("The first host")));
+            saidAtFirst.addAll(reader.follow(host, Guide.section("A service without labels")));
         }
         return nodes.getFirst();
     }
@@ -94,24 +83,49 @@ final class Nodes implements Cluster, AutoCloseable {
         return three().get(number - 1);
     }
 
-    /** What the manual says below "Three hosts". */
+    /** The first host gets a Redis, and the manual's command adds the others. */
     private void grow() throws IOException {
         DockerHost first = first();
-        String three = "sed -i 's/^#NODES=/NODES=/; s/^PROFILES=.*/PROFILES=\"edge redis\"/' /etc/bolabaden/node.env\n";
         Registry registry = new Registry(hosts.settings(first).resolve("services.yaml"));
-        first.sh(three);
-        registry.addWhatIsMissing(reader.type(first, "sudo helm-free-deploy/bootstrap.sh 2>&1"));
+        registry.addWhatIsMissing(
+                reader.type(first, "sudo helm-free-deploy/bootstrap.sh --profiles 'edge redis' 2>&1"));
+        while (nodes.size() < COUNT) {
+            add(another());
+        }
         registry.addBelow(
                 "      - {host: node1.example.org, port: 8080}", "      - {host: node2.example.org, port: 8080}\n");
-        while (nodes.size() < COUNT) {
-            DockerHost host = another();
-            host.sh("""
-                sed 's/^NODE=.*/NODE=%s/; s/^NODE_ADDRESS=.*/NODE_ADDRESS=%s/; %s' %s/helm-free-deploy/node.env.example >/etc/bolabaden/node.env
-                """.formatted(host.name(), host.address(), CHOOSE_BUILD, checkout) + three);
-            registry.copyTo(List.of(hosts.settings(host).resolve("services.yaml")));
-            reader.follow(host, Guide.section("Three hosts"));
-        }
         serveTheSite(node(2));
+    }
+
+    /** Types the manual's command on the first host. A host that is a node already is upgraded by it. */
+    String add(DockerHost host) throws IOException {
+        String command = Guide.section("Add a host").steps().getFirst().replace("10.8.0.2", host.address());
+        return reader.type(nodes.getFirst(), command + " 2>&1");
+    }
+
+    /** Sets all three up by the scripts and the program of that release, whose Traefik orders certificates at Cloudflare. */
+    List<DockerHost> installRelease(String commit) {
+        checkout.goBackTo(commit);
+        while (nodes.size() < COUNT) {
+            another().sh("""
+                    cd %s
+                    for image in $(sed -En 's/^ *image: (.*\\/(traefik|haproxy|redis):.*)/\\1/p' helm-free-deploy/compose.yaml); do
+                        name=${image##*/}; docker tag "stand-in/${name%%%%:*}" "$image"
+                    done
+                    sed 's/^NODE=.*/NODE=%s/; s/^NODE_ADDRESS=.*/NODE_ADDRESS=%s/; s/^#NODES=/NODES=/; s/^PROFILES=.*/PROFILES="edge redis"/' \\
+                        helm-free-deploy/node.env.example >/etc/bolabaden/node.env
+                    OUTRIDER_BUILD=jvm CF_DNS_API_TOKEN=%s PEERS_TOKEN=the-token-of-all-three-nodes REDIS_PASSWORD=of-redis helm-free-deploy/bootstrap.sh
+                    echo 'http: {%s: {check: {path: /}, backends: ["node1.example.org:8080", "node2.example.org:8080"]}}' >>/etc/bolabaden/services.yaml
+                    """.formatted(
+                    checkout(), nodes.getLast().name(), nodes.getLast().address(), CloudflareStandIn.TOKEN, SITE));
+        }
+        nodes.subList(0, 2).forEach(this::serveTheSite);
+        return List.copyOf(nodes);
+    }
+
+    /** The checkout becomes today's. */
+    void pull() {
+        checkout.pull();
     }
 
     /** Starts the manual's container there. */
@@ -124,7 +138,7 @@ final class Nodes implements Cluster, AutoCloseable {
     }
 
     Path checkout() {
-        return checkout;
+        return checkout.directory();
     }
 
     /** What that node answers a visitor who asks for the site over TLS. */

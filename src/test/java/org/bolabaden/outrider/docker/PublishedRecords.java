@@ -37,6 +37,10 @@ final class PublishedRecords implements AutoCloseable {
         publisher = Thread.ofVirtual().start(this::keepPublishing);
     }
 
+    CloudflareStandIn cloudflare() {
+        return cloudflare;
+    }
+
     private void keepPublishing() {
         while (!Thread.currentThread().isInterrupted()) {
             try {

@@ -17,20 +17,16 @@ final class Reader {
     private final Path checkout;
     private final Path programs;
 
-    /** @param hosts the directory with what is on the hosts */
-    Reader(Path checkout, Path hosts) throws IOException {
+    Reader(Path checkout, DockerHosts hosts) throws IOException {
         this.checkout = checkout;
         programs = Files.createDirectories(checkout.resolveSibling("programs"));
-        // The token gives the nodes Traefik's resolver: of their programs, Traefik alone trusts the test's authority.
-        program("sudo", "exec env CF_DNS_API_TOKEN=" + CloudflareStandIn.TOKEN + " \"$@\"");
-        // The names and addresses of the manual are the hosts' own: there is nothing to fill in but the build.
-        program("editor", Nodes.JVM ? "sed -i '" + Nodes.CHOOSE_BUILD + "' \"$1\"" : "test -w \"$1\"");
+        // The Let's Encrypt of the test has roots of its own, which Outrider's image lacks.
+        program(
+                "sudo",
+                "exec env CA_FILE=%s %s \"$@\""
+                        .formatted(hosts.internet().roots(), Nodes.JVM ? "OUTRIDER_BUILD=jvm" : ""));
         // Who is told that something takes a minute looks again until then.
         program("curl", "exec /usr/bin/curl -sSf --retry 120 --retry-delay 1 --retry-all-errors \"$@\"");
-        program("scp", """
-            for from in "$@"; do to=$from; done
-            while [ $# -gt 1 ]; do cp "%s/node1.example.org/etc/${1#root@10.8.0.1:/etc/bolabaden/}" "$to" || exit; shift; done\
-            """.formatted(hosts));
     }
 
     private void program(String name, String script) throws IOException {

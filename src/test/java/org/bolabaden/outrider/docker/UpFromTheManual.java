@@ -28,9 +28,8 @@ class UpFromTheManual {
     @Order(1)
     void oneHostServesASite(Nodes nodes) throws Exception {
         assertThat(nodes.site(nodes.first())).startsWith("200 served by ");
-        assertThat(nodes.saidAtFirst().get(1))
-                .containsSubsequence(
-                        "would do this", "build Outrider's image", ". start ", "will do this", "where to look");
+        assertThat(nodes.saidAtFirst().getFirst())
+                .containsSubsequence("will do this", "build Outrider's image", ". start ", "where to look");
         // The page itself, and no redirect.
         assertThat(nodes.saidAtFirst().getLast()).contains("served by ");
         assertThat(nodes.reader().type(nodes.first(), "sudo outrider version"))
@@ -41,13 +40,14 @@ class UpFromTheManual {
     @Order(2)
     void aPluginThatIsMissingIsNamedWithAPackageThatCanBeHad(Nodes nodes) throws Exception {
         for (String there : List.of("compose", "buildx")) {
-            Debian.Ended ended = nodes.reader().tries(nodes.first(), """
+            Debian.Ended ended =
+                    nodes.reader().tries(nodes.first(), """
                     mkdir -p /run/only-%1$s/cli-plugins
                     ln -s "$(docker info -f '{{range .ClientInfo.Plugins}}{{if eq .Name "%1$s"}}{{.Path}}{{end}}{{end}}')" /run/only-%1$s/cli-plugins/
                     DOCKER_CONFIG=/run/only-%1$s unshare -m sh -c '
                         for plugins in /usr/lib*/docker/cli-plugins; do [ ! -d $plugins ] || mount -t tmpfs none $plugins; done
-                        exec helm-free-deploy/bootstrap.sh'
-                    """.formatted(there));
+                        exec helm-free-deploy/bootstrap.sh --build %2$s'
+                    """.formatted(there, Nodes.JVM ? "native" : "jvm"));
 
             assertThat(ended.exit()).as(ended.said()).isOne();
             assertThat(ended.said())
@@ -122,19 +122,24 @@ class UpFromTheManual {
                 mkdir -p /run/sshd /run/forge && cd /run/forge
                 git init -q -b main
                 sed 's/^  www.example.org:/&\\n    aliases: [pushed.example.org]/' /etc/bolabaden/services.yaml >services.yaml
+                sed -i 's/^source:/#&/' /etc/bolabaden/watcher.yaml
                 git add . && git -c user.name=test -c user.email=test@example.org commit -qm services
                 ssh-keygen -qt ed25519 -N "" -f host_key
                 ssh-keygen -qt ed25519 -N "" -f /etc/bolabaden/deploy_key
                 chown 65532 /etc/bolabaden/deploy_key
-                /usr/sbin/sshd -f /dev/null -h /run/forge/host_key -o AuthorizedKeysFile=/etc/bolabaden/deploy_key.pub -o StrictModes=no
-                echo '{method: git, repo: "root@10.8.0.1:/run/forge", key_file: deploy_key}' >/etc/bolabaden/distribution.yaml
+                /usr/sbin/sshd -f /dev/null -h /run/forge/host_key -p 2222 -o PidFile=/run/forge/sshd.pid -o AuthorizedKeysFile=/etc/bolabaden/deploy_key.pub -o StrictModes=no
+                echo '{method: git, repo: "ssh://root@10.8.0.1:2222/run/forge", key_file: deploy_key}' >/etc/bolabaden/distribution.yaml
                 """);
         try {
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() ->
                             assertThat(host.api("/api/v1/services").toString()).contains("pushed.example.org"));
         } finally {
-            host.sh("rm /etc/bolabaden/distribution.yaml; kill $(cat /run/sshd.pid)");
+            host.sh("""
+                    echo 'method: peers' >/etc/bolabaden/distribution.yaml
+                    sed -i 's/^#source:/source:/' /etc/bolabaden/watcher.yaml
+                    kill $(cat /run/forge/sshd.pid)
+                    """);
         }
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() ->
@@ -171,7 +176,7 @@ class UpFromTheManual {
     void whatAnInterruptedRunBeganIsFinishedByTheNext(Nodes nodes) throws Exception {
         DockerHost host = nodes.first();
         // Written, but no container has been told; and a second Traefik beside the first.
-        host.sh("sed -i 's/^ACME_EMAIL=.*/ACME_EMAIL=root@example.org/' /etc/bolabaden/node.env");
+        host.sh("echo '# Our own line' >>/etc/bolabaden/traefik/traefik.yml");
         nodes.reader().type(host, "sudo helm-free-deploy/bootstrap.sh --no-start");
         nodes.reader()
                 .type(host, "cd helm-free-deploy; docker compose up -d --no-recreate --scale traefik=2 traefik 2>&1");
@@ -180,7 +185,7 @@ class UpFromTheManual {
                 .contains("restart traefik");
 
         assertThat(host.sh("docker ps --filter label=com.docker.compose.project=bolabaden --format '{{.Names}}'"))
-                .hasLineCount(3);
+                .hasLineCount(4);
         assertThat(nodes.site(host)).startsWith("200 ");
         assertThat(nodes.reader().type(host, "sudo helm-free-deploy/bootstrap.sh"))
                 .contains("there is nothing to do");
@@ -222,7 +227,8 @@ class UpFromTheManual {
         assertThat(asked.exit()).isNotZero();
 
         // As older versions have it: it lets no other Traefik to its ports.
-        host.sh("sed -i /reusePort/d /etc/bolabaden/traefik/traefik.yml; docker restart bolabaden-traefik-1");
+        host.sh(
+                "sed -i /reusePort/d /etc/bolabaden/traefik/traefik.yml /var/lib/bolabaden/made/traefik.yml; docker restart bolabaden-traefik-1");
         assertThat(nodes.reader().type(host, "sudo helm-free-deploy/upgrade.sh --anyway 2>&1"))
                 .contains("restart traefik", "is up to date");
         assertThat(nodes.site(host)).startsWith("200 ");
@@ -236,7 +242,7 @@ class UpFromTheManual {
         // Before the new Traefik is ready, and while the old one stops.
         for (String moment : List.of("[ $(" + traefiks + " | wc -l) = 2 ]", "pgrep -f '^docker stop'")) {
             // Traefik reads it at its start alone.
-            host.sh("sed -i 's/^ACME_EMAIL=/&a/' /etc/bolabaden/node.env");
+            host.sh("echo '# Our own line' >>/etc/bolabaden/traefik/traefik.yml");
 
             assertThat(nodes.reader().interrupts(host, "sudo helm-free-deploy/upgrade.sh --anyway", moment))
                     .contains("run this again")
@@ -285,7 +291,7 @@ class UpFromTheManual {
 
         for (DockerHost host : nodes.three()) {
             assertThat(host.sh("docker ps --filter label=com.docker.compose.project=bolabaden --format '{{.Status}}'"))
-                    .hasLineCount(5)
+                    .hasLineCount(6)
                     .doesNotContain("unhealthy", "starting");
             assertThat(nodes.redis(host, "PING")).contains("PONG");
         }
