@@ -75,6 +75,7 @@ class ArchitectureTest {
         map.put("haproxy", imports("files render plan drain sentinel health process registry observe"));
         map.put("traefik", imports("files http tls render registry observe"));
         map.put("importing", imports("docker traefik haproxy secret registry observe"));
+        map.put("beside", imports("docker traefik registry observe"));
         map.put("overview", imports("drain health registry observe"));
         map.put("frontdoor", imports("overview traefik render plan tls registry observe"));
         map.put("outliers", imports("overview traefik plan health probe registry observe"));
@@ -99,7 +100,7 @@ class ArchitectureTest {
         map.put(
                 "cli",
                 imports(
-                        "ownership sidecar api history overview importing docker http files secret tls notify discovery dns traefik haproxy render plan drain sentinel"
+                        "ownership sidecar api history overview importing beside docker http files secret tls notify discovery dns traefik haproxy render plan drain sentinel"
                                 + " health probe process registry observe"));
         return map;
     }

@@ -35,6 +35,7 @@ public final class OutriderCommand extends BaseCommand {
             IncidentsCommand.class,
             DiscoveredCommand.class,
             ImportCommand.class,
+            CheckTraefikCommand.class,
             FailoversCommand.class,
             ForgetPrimaryCommand.class,
             DrainCommand.class,

@@ -1,14 +1,10 @@
 package org.bolabaden.outrider.discovery;
 
-import java.net.InetAddress;
 import java.net.URI;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.bolabaden.outrider.registry.AddressRange;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
-import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.traefik.model.EntryPoint;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
@@ -33,15 +29,16 @@ record NodeEdge(EntryPoints names, URI url, Optional<URI> plainUrl) {
      */
     static NodeEdge find(URI url, NodeSettings.Traefik named, Map<String, EntryPoint> entryPoints) {
         if (!"https".equals(url.getScheme())) {
-            Optional<String> plain =
-                    named.httpEntryPoint().or(() -> at(url.getPort() < 0 ? HTTP : url.getPort(), "web", entryPoints));
+            Optional<String> plain = named.httpEntryPoint()
+                    .or(() -> EntryPoint.forVisitors(url.getPort() < 0 ? HTTP : url.getPort(), "web", entryPoints));
             return new NodeEdge(new EntryPoints(Optional.empty(), plain, false, false), url, Optional.of(url));
         }
         int port = url.getPort() < 0 ? HTTPS : url.getPort();
-        Optional<String> secure = named.httpsEntryPoint().or(() -> at(port, "websecure", entryPoints));
+        Optional<String> secure =
+                named.httpsEntryPoint().or(() -> EntryPoint.forVisitors(port, "websecure", entryPoints));
         Optional<EntryPoint> there = secure.map(entryPoints::get);
         Optional<String> plain = named.httpEntryPoint()
-                .or(() -> at(HTTP, "web", entryPoints))
+                .or(() -> EntryPoint.forVisitors(HTTP, "web", entryPoints))
                 .filter(name -> !Optional.of(name).equals(secure));
         // If the HTTPS port is published under another number, the plain one is assumed to be published as 80.
         boolean asTheyAre = there.filter(own -> own.port() == port).isPresent();
@@ -61,27 +58,6 @@ record NodeEdge(EntryPoints names, URI url, Optional<URI> plainUrl) {
     /** The entry point for that scheme, if Traefik has it. */
     Optional<EntryPoint> entryPoint(EdgeScheme scheme, TraefikConfig config) {
         return names.of(scheme).map(config.entryPoints()::get);
-    }
-
-    /**
-     * The entry point for visitors at that port. Where there is a choice, a wrong guess would open an internal one to strangers. So it is the
-     * one with the usual name, else the only one that is not bound to a private address, else none.
-     */
-    private static Optional<String> at(int port, String usual, Map<String, EntryPoint> entryPoints) {
-        List<EntryPoint> there = entryPoints.values().stream()
-                .filter(one -> one.port() == port && !one.udp())
-                .toList();
-        List<EntryPoint> open = there.size() > 1
-                ? there.stream().filter(one -> !isPrivate(one.host())).toList()
-                : there;
-        if (entryPoints.containsKey(usual)) {
-            return Optional.of(usual);
-        }
-        return open.size() == 1 ? Optional.of(open.getFirst().name()) : Optional.empty();
-    }
-
-    private static boolean isPrivate(String host) {
-        return HostName.isAddress(host) && AddressRange.areWith(InetAddress.ofLiteral(host), AddressRange.PRIVATE);
     }
 
     private static URI plain(URI url, int port) {

@@ -66,7 +66,7 @@ public record DockerApi(Path socket) {
         return UnreadyContainer.read(list(version()));
     }
 
-    private JsonNode list(String version) throws IOException {
+    JsonNode list(String version) throws IOException {
         try (HttpExchange answer = ask(version + "/containers/json", TIMEOUT_MILLIS)) {
             JsonNode list = JSON.readTree(whole(answer));
             return answer.header("Libpod-Api-Version").isPresent()
@@ -140,7 +140,7 @@ public record DockerApi(Path socket) {
         }
     }
 
-    private UnixConnection connect(int timeoutMillis) throws IOException {
+    UnixConnection connect(int timeoutMillis) throws IOException {
         try {
             return UnixConnection.open(socket, timeoutMillis);
         } catch (IOException refused) {
@@ -153,7 +153,7 @@ public record DockerApi(Path socket) {
         }
     }
 
-    private byte[] whole(InputStream answer) throws IOException {
+    byte[] whole(InputStream answer) throws IOException {
         long end = System.nanoTime() + WHOLE.toNanos();
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         byte[] piece = new byte[PIECE];

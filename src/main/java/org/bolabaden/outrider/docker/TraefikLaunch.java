@@ -40,7 +40,7 @@ public record TraefikLaunch(Map<String, String> flags, Map<String, String> mount
      * Reads a container's flags; empty if it is no Traefik. An image of the user's own counts as Traefik if it is given
      * entry points.
      */
-    static Optional<TraefikLaunch> of(
+    public static Optional<TraefikLaunch> of(
             String image, List<String> words, Map<String, String> environment, Map<String, String> mounts) {
         Map<String, String> flags = flags(words);
         if (flags.isEmpty()) {

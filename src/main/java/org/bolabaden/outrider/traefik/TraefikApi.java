@@ -76,7 +76,7 @@ public final class TraefikApi {
      *
      * @throws IOException if Traefik does not answer, or another program does
      */
-    Optional<TraefikVersion> version() throws IOException {
+    public Optional<TraefikVersion> version() throws IOException {
         JsonNode version = get("version");
         if (!version.has("Version")) {
             throw new IOException(base + "/api/version answers, and is not Traefik's");

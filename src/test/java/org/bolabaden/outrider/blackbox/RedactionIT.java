@@ -59,6 +59,7 @@ class RedactionIT {
         commands.put("discovered", List.of("discovered", "discovered --json", "discovered --diff"));
         // Behind the last word comes the configuration that it is run with.
         commands.put("redeploy", List.of("redeploy --timeout 1s SERVICE true"));
+        commands.put("check-traefik", List.of("check-traefik --docker /no-such-socket"));
         commands.put("import", List.of("import --docker /no-such-socket"));
         commands.put("incidents", List.of("incidents", "incidents SERVICE --json"));
         commands.put("failovers", List.of("failovers"));

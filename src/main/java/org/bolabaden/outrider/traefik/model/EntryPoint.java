@@ -1,9 +1,13 @@
 package org.bolabaden.outrider.traefik.model;
 
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.registry.AddressRange;
+import org.bolabaden.outrider.registry.HostName;
 
 /** An address at which Traefik listens, and the defaults that it gives to the routers there. */
 public record EntryPoint(String name, KeyTree definition) implements Element {
@@ -18,6 +22,27 @@ public record EntryPoint(String name, KeyTree definition) implements Element {
             return new Trust(
                     settings.at("trustedIPs").texts(), settings.at("insecure").exists());
         }
+    }
+
+    /**
+     * The entry point for visitors at that port. Where there is a choice, a wrong guess would open an internal one to strangers. So it is the
+     * one with the usual name, else the only one that is not bound to a private address, else none.
+     */
+    public static Optional<String> forVisitors(int port, String usual, Map<String, EntryPoint> entryPoints) {
+        List<EntryPoint> there = entryPoints.values().stream()
+                .filter(one -> one.port() == port && !one.udp())
+                .toList();
+        List<EntryPoint> open = there.size() > 1
+                ? there.stream().filter(one -> !isPrivate(one.host())).toList()
+                : there;
+        if (entryPoints.containsKey(usual)) {
+            return Optional.of(usual);
+        }
+        return open.size() == 1 ? Optional.of(open.getFirst().name()) : Optional.empty();
+    }
+
+    private static boolean isPrivate(String host) {
+        return HostName.isAddress(host) && AddressRange.areWith(InetAddress.ofLiteral(host), AddressRange.PRIVATE);
     }
 
     /** The address that the entry point binds, without brackets; empty for all addresses. */

@@ -1,0 +1,45 @@
+package org.bolabaden.outrider.beside;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.bolabaden.outrider.traefik.model.EntryPoint;
+import org.bolabaden.outrider.traefik.model.KeyTree;
+
+/** Traefik's certificate resolvers. In a fleet the authority may ask any node, and each node needs certificates for the others' names. */
+final class AcmeResolvers {
+    private AcmeResolvers() {}
+
+    /** Adds what their challenges lack, and returns the resolver that is to order for the names of other nodes. */
+    static Optional<String> check(
+            KeyTree settings, Map<String, EntryPoint> entryPoints, Optional<EntryPoint> secure, Lacks lacks) {
+        KeyTree resolvers = settings.at("certificatesResolvers");
+        List<String> names = resolvers.keys().stream()
+                .filter(name -> resolvers.at(name, "acme").exists())
+                .toList();
+        names.forEach(name -> checkChallenge(name, resolvers.at(name, "acme"), entryPoints, lacks));
+        Optional<String> chosen = secure.map(one ->
+                        one.definition().at("http", "tls", "certResolver").text())
+                .filter(name -> !name.isEmpty())
+                .or(() -> names.stream().findFirst().filter(any -> names.size() == 1));
+        if (chosen.isEmpty() && names.size() > 1) {
+            lacks.warnings.add("Traefik has several certificate resolvers (" + String.join(", ", names)
+                    + "): traefik.cert_resolver in watcher.yaml names the one for the other nodes' host names");
+        }
+        return chosen.filter(any -> secure.isPresent());
+    }
+
+    /** Of several challenges, Traefik's library takes TLS-ALPN-01 first and DNS-01 last. */
+    private static void checkChallenge(String name, KeyTree acme, Map<String, EntryPoint> entryPoints, Lacks lacks) {
+        if (acme.at("tlsChallenge").exists()) {
+            lacks.warnings.add("the resolver " + name + " uses TLS-ALPN-01, which fails whenever the authority asks"
+                    + " another node: give it a dnsChallenge or an httpChallenge in place of its tlsChallenge");
+        }
+        Optional.ofNullable(
+                        entryPoints.get(acme.at("httpChallenge", "entryPoint").text()))
+                .filter(one -> !one.definition().at("allowACMEByPass").exists())
+                .map(one -> LackedSetting.on("entryPoints", one.name(), "allowACMEByPass"))
+                .filter(setting -> !lacks.settings.contains(setting))
+                .ifPresent(lacks.settings::add);
+    }
+}

@@ -1,0 +1,73 @@
+package org.bolabaden.outrider.beside;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.AddressRange;
+import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.traefik.model.EntryPoint;
+
+/**
+ * The nodes whose PROXY header a Traefik has to believe.
+ *
+ * @param own this node's address
+ * @param nodes the addresses of all nodes
+ * @param subnet a range that, by the user's word, has only nodes in it
+ */
+public record FleetAddresses(String own, List<String> nodes, Optional<String> subnet) {
+    /** Adds what that entry point lacks. The addresses that it trusts already stay. */
+    void check(EntryPoint entryPoint, Lacks lacks) {
+        String name = entryPoint.name();
+        List<String> trusted = entryPoint.proxyProtocol().trustedIps();
+        List<String> missing =
+                nodes.stream().filter(node -> !isIn(node, trusted)).toList();
+        if (!missing.isEmpty()) {
+            List<String> all = Stream.concat(
+                            trusted.stream(), subnet.map(Stream::of).orElseGet(missing::stream))
+                    .toList();
+            lacks.settings.add(LackedSetting.list(all, "entryPoints", name, "proxyProtocol", "trustedIPs"));
+        }
+        if (entryPoint.proxyProtocol().insecure()) {
+            lacks.removals.add(List.of("entryPoints", name, "proxyProtocol", "insecure"));
+            lacks.warnings.add("the entry point " + name + " believes every client's PROXY header. If a load balancer"
+                    + " stands in front of it, add that one's address to trustedIPs too");
+        }
+        if (entryPoint.notAppendXForwardedFor()) {
+            lacks.removals.add(List.of("entryPoints", name, "forwardedHeaders", "notAppendXForwardedFor"));
+        }
+    }
+
+    /** Refuses a subnet with which strangers can arrive, or that misses a node. */
+    void checkSubnet(TraefikContainer traefik) throws UnknownTraefikException {
+        if (subnet.isEmpty()) {
+            return;
+        }
+        List<String> range = List.of(subnet.get());
+        if (AddressRange.parse(subnet.get())
+                .filter(parsed -> parsed.isWithin(AddressRange.PRIVATE))
+                .isEmpty()) {
+            throw refused("is no private network such as 10.8.0.0/24");
+        }
+        for (String node : nodes) {
+            if (!isIn(node, range)) {
+                throw refused("lacks the node " + node);
+            }
+        }
+        for (String gateway : traefik.gateways()) {
+            if (isIn(gateway, range)) {
+                throw refused("has Docker's gateway " + gateway + ", with which strangers can arrive");
+            }
+        }
+    }
+
+    private UnknownTraefikException refused(String why) {
+        return new UnknownTraefikException(
+                "--subnet " + subnet.orElseThrow() + " " + why + ": leave the option out to trust single addresses");
+    }
+
+    private static boolean isIn(String address, List<String> ranges) {
+        return HostName.literal(address)
+                .filter(literal -> AddressRange.areWith(literal, ranges))
+                .isPresent();
+    }
+}
