@@ -10,13 +10,13 @@ import javax.net.ssl.SSLException;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.observe.QuotableText;
 
-/** Why a connection failed, in words for people. A password is in none of them: none is in what they are made of. */
+/** Describes why a connection to Redis failed, for operators. No description has a password, since no input has one. */
 public final class ConnectionError {
     private static final int LONGEST = 200;
 
     private ConnectionError() {}
 
-    /** The words. */
+    /** Returns one printable line that describes the failure. */
     public static String why(Throwable fault) {
         String text = String.valueOf(fault.getMessage());
         String why =

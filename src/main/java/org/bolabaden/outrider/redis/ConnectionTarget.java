@@ -6,24 +6,24 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.Login;
 
 /**
- * Where a connection goes, and how: places that are equal share one.
+ * The address, login and TLS settings of a connection to Redis. Equal targets share one connection.
  *
- * @param login empty: without
- * @param tls {@link CheckTls#OFF}: in the clear
- * @param use where the login is used
+ * @param login empty for no login
+ * @param tls {@link CheckTls#OFF} for plain TCP
+ * @param use when the login is sent
  */
 public record ConnectionTarget(Endpoint address, Optional<Login> login, CheckTls tls, LoginUse use) {
-    /** Where a login is used. */
+    /** Says when a configured login is sent to the server. */
     public enum LoginUse {
-        /** Everywhere: a server that refuses it is not spoken to. */
+        /** The login is required: the connection fails if the server refuses it. */
         ALWAYS,
-        /** Where the server takes it; one without a password is spoken to without it. */
+        /** The login is tried first; a server that has no password is used without it. */
         WHERE_TAKEN,
-        /** Where a login is wanted: the password is another server's. */
+        /** The login is sent only if the server demands one, because the password belongs to another server. */
         WHEN_ASKED
     }
 
-    /** The name that its certificate must have. */
+    /** Returns the name that the server's certificate must have. */
     String serverName() {
         return tls.serverName().orElse(address.host());
     }

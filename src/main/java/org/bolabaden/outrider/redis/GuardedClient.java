@@ -15,8 +15,8 @@ import io.vertx.redis.client.RedisOptions;
 /**
  * Makes a Vert.x Redis client for one connection, with a {@link ReplyGuard} between the socket and the client's parser.
  *
- * <p>The client (4.5) has no option for a filter, but it asks Vert.x for its TCP client. It is therefore given a Vert.x whose
- * TCP client adds the guard, behind TLS.
+ * <p>The client (4.5) has no option for a filter, but it asks Vert.x for its TCP client. It is therefore given a Vert.x
+ * whose TCP client adds the guard, behind TLS.
  */
 final class GuardedClient extends VertxWrapper {
     // A Sentinel is asked a few questions about each master at once. The client reserves this many slots.
@@ -40,7 +40,8 @@ final class GuardedClient extends VertxWrapper {
         RedisOptions options = new RedisOptions()
                 .setConnectionString((tcp.isSsl() ? "rediss://" : "redis://") + host + ":" + to.port())
                 .setNetClientOptions(tcp)
-                // The client greets with PING then, and keeps to RESP2. After HELLO it hangs on an unexpected error.
+                // Without negotiation the client greets with PING and keeps to RESP2. After HELLO it hangs on an
+                // unexpected error.
                 .setProtocolNegotiation(false)
                 .setMaxWaitingHandlers(MOST_OPEN_QUESTIONS)
                 .setMaxPoolSize(1)

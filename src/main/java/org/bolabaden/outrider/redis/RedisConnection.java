@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection of the Vert.x Redis client to a Redis or a Sentinel. It has a client of its own that is closed with it, so that
- * a failed attempt leaves nothing behind. A server that answers nonsense, or what it was not asked, is disconnected. To be used
- * only on the event loop that opened it.
+ * One connection of the Vert.x Redis client to a Redis or a Sentinel. It has a client of its own that is closed with
+ * it, so that a failed attempt leaves nothing behind. A server that answers nonsense, or what it was not asked, is
+ * disconnected. To be used only on the event loop that opened it.
  */
 public final class RedisConnection {
     static final String CLOSED = "the connection was closed";
@@ -61,8 +61,8 @@ public final class RedisConnection {
     }
 
     /**
-     * Says what is to happen with published messages, and at the end, which comes once at the most and not after {@link
-     * #close()}.
+     * Sets the handlers for published messages and for the end of the connection. The end is reported at most once, and
+     * not after {@link #close()}.
      */
     public void listen(Consumer<List<String>> message, Consumer<Throwable> ending) {
         messages = message;
@@ -79,33 +79,34 @@ public final class RedisConnection {
      *
      * @return fails with a {@link RedisRefusedException} when the server refuses, else with what ended the connection
      */
-    public Future<Reply> ask(String... words) {
+    public Future<Reply> ask(String... command) {
         if (connection == null || closedBy != null) {
             return Future.failedFuture(new IOException(CLOSED));
         }
-        boolean subscribes = words[0].endsWith("SUBSCRIBE");
+        boolean subscribes = command[0].endsWith("SUBSCRIBE");
         if (subscribes && subscription == null) {
             subscription = new Subscription(vertx, message -> messages.accept(message));
         }
-        Request request = Request.cmd(Command.create(words[0]));
-        Arrays.stream(words, 1, words.length).forEach(request::arg);
+        Request request = Request.cmd(Command.create(command[0]));
+        Arrays.stream(command, 1, command.length).forEach(request::arg);
         Future<Reply> sent = Responses.reply(whileOpen(connection.send(request)));
         Future<Reply> answer = subscription == null ? sent : subscription.nextAnswer();
         if (subscription != null) {
-            // What the client takes for the answer may be a message; of SUBSCRIBE it only says that it was written.
+            // After a subscription, what the client takes for the answer may be a message; for SUBSCRIBE it only
+            // confirms the write.
             sent.onFailure(this::ended).onSuccess(subscribes ? written -> {} : this::heard);
         }
         return answer.compose(reply -> reply instanceof Reply.Refusal refusal
-                ? Future.failedFuture(RedisRefusedException.of(refusal, words[0]))
+                ? Future.failedFuture(RedisRefusedException.of(refusal, command[0]))
                 : Future.succeededFuture(reply));
     }
 
-    /** The same, and fails with a {@link TimeoutException} after that time; then the connection is of no more use. */
-    public Future<Reply> ask(Duration within, String... words) {
-        return within(vertx, ask(words), within);
+    /** Sends a command with a time limit. After a {@link TimeoutException} the connection is no longer usable. */
+    public Future<Reply> ask(Duration within, String... command) {
+        return within(vertx, ask(command), within);
     }
 
-    /** The same, failed after that time; a late result is dropped. */
+    /** Returns a future that fails if the given one takes longer than the limit; a late result is dropped. */
     static <T> Future<T> within(Vertx vertx, Future<T> future, Duration limit) {
         Promise<T> promise = Promise.promise();
         long timer = vertx.setTimer(
@@ -117,7 +118,7 @@ public final class RedisConnection {
         return promise.future();
     }
 
-    /** Once the connection has ended, the result is the reason for that: the client would only say that it is closed. */
+    /** Replaces the result with the reason why the connection ended, if it has; the client would only say "closed". */
     private <T> Future<T> whileOpen(Future<T> result) {
         return result.transform(done -> closedBy == null ? result : Future.failedFuture(closedBy));
     }
@@ -139,7 +140,7 @@ public final class RedisConnection {
         }
     }
 
-    /** Hangs up; what was asked and not answered fails. */
+    /** Closes the connection. Commands that are still unanswered fail. */
     public void close() {
         if (closedBy == null) {
             shut(new IOException(CLOSED));

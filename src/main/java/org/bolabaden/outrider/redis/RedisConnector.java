@@ -20,14 +20,14 @@ import org.bolabaden.outrider.tls.HostnameVerification;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes connections: looks the name up, reads the password anew, connects, verifies the certificate, logs in. The password
- * is in no URL, and so in no error.
+ * Connects to Redis servers and Sentinels: it resolves the name, rereads the password, connects, verifies the
+ * certificate and logs in. The password is never part of a URL, and so appears in no error.
  *
- * <p>To be used on one event loop.
+ * <p>Confined to one event loop.
  *
  * @param files reads password files, which may block
- * @param largest bytes that an answer may have
- * @param open is told of a place that a login is configured for, and that has none
+ * @param largest the most bytes that an answer may have
+ * @param open is told of each server that needs no login although one is configured
  */
 public record RedisConnector(
         Vertx vertx, WorkerExecutor files, HostResolver names, int largest, Consumer<ConnectionTarget> open) {
@@ -35,27 +35,27 @@ public record RedisConnector(
     private static final Set<String> WANTS_LOGIN = Set.of("NOAUTH", "NOPERM");
 
     /**
-     * A new connection.
+     * Opens a new connection.
      *
-     * @param attempt which one in a row; a name with several addresses is tried at one after the other
-     * @param within the time for everything together
+     * @param attempt the attempt's number, which selects the next address of a name that has several
+     * @param within the time limit for all steps together
      */
-    public Future<RedisConnection> dial(ConnectionTarget place, int attempt, Duration within) {
+    public Future<RedisConnection> dial(ConnectionTarget target, int attempt, Duration within) {
         Attempt attempted = new Attempt();
-        Future<RedisConnection> whole = password(place)
-                .compose(password -> names.of(place.address().host())
+        Future<RedisConnection> whole = password(target)
+                .compose(password -> names.of(target.address().host())
                         .map(addresses -> addresses.get(Math.floorMod(attempt, addresses.size())))
                         .compose(address -> RedisConnection.open(
                                 vertx,
-                                SocketAddress.inetSocketAddress(place.address().port(), HostResolver.text(address)),
-                                options(place, within),
+                                SocketAddress.inetSocketAddress(target.address().port(), HostResolver.text(address)),
+                                options(target, within),
                                 largest))
                         .map(attempted::opened)
-                        .compose(connected -> login(connected, place, password, within)));
+                        .compose(connected -> login(connected, target, password, within)));
         return RedisConnection.within(vertx, whole, within).onFailure(failed -> attempted.giveUp());
     }
 
-    /** One that was given up while it was still being connected is closed once it is. */
+    /** One attempt to connect. If it is given up while still connecting, its connection is closed on arrival. */
     private static final class Attempt {
         private @Nullable RedisConnection open;
         private boolean over;
@@ -76,57 +76,57 @@ public record RedisConnector(
         }
     }
 
-    private static NetClientOptions options(ConnectionTarget place, Duration within) {
+    private static NetClientOptions options(ConnectionTarget target, Duration within) {
         NetClientOptions tcp = new NetClientOptions().setTcpNoDelay(true).setConnectTimeout((int) within.toMillis());
-        if (place.tls().wanted()) {
-            tls(place, tcp);
+        if (target.tls().wanted()) {
+            tls(target, tcp);
         }
         return tcp;
     }
 
-    private static void tls(ConnectionTarget place, NetClientOptions tcp) {
-        // The name is verified by HostnameVerification, which knows it; the client knows an address alone.
+    private static void tls(ConnectionTarget target, NetClientOptions tcp) {
+        // HostnameVerification verifies the certificate's name, because the client only knows the IP address.
         tcp.setSsl(true)
                 .setHostnameVerificationAlgorithm("HTTPS")
-                .setSslEngineOptions(new HostnameVerification(place.serverName()));
-        place.tls().ca().ifPresent(ca -> tcp.setTrustOptions(new PemTrustOptions().addCertPath(ca.toString())));
-        place.tls()
+                .setSslEngineOptions(new HostnameVerification(target.serverName()));
+        target.tls().ca().ifPresent(ca -> tcp.setTrustOptions(new PemTrustOptions().addCertPath(ca.toString())));
+        target.tls()
                 .credentials()
                 .ifPresent(own -> tcp.setKeyCertOptions(new PemKeyCertOptions()
                         .addCertPath(own.certificate().toString())
                         .addKeyPath(own.key().toString())));
     }
 
-    private Future<Optional<String>> password(ConnectionTarget place) {
-        return place.login()
+    private Future<Optional<String>> password(ConnectionTarget target) {
+        return target.login()
                 .map(login -> files.executeBlocking(
                         () -> Optional.of(SecretFile.line(login.passwordFile(), LONGEST_PASSWORD)), false))
                 .orElse(Future.succeededFuture(Optional.empty()));
     }
 
     private Future<RedisConnection> login(
-            RedisConnection link, ConnectionTarget place, Optional<String> password, Duration within) {
+            RedisConnection link, ConnectionTarget target, Optional<String> password, Duration within) {
         if (password.isEmpty()) {
             // A server that wants a login says so to the first question.
             return Future.succeededFuture(link);
         }
-        if (place.use() == LoginUse.WHEN_ASKED) {
+        if (target.use() == LoginUse.WHEN_ASKED) {
             return link.ask(within, "SENTINEL", "MYID")
-                    .onSuccess(answer -> open.accept(place))
+                    .onSuccess(answer -> open.accept(target))
                     .map(link)
                     .recover(refused -> refused instanceof RedisRefusedException one && WANTS_LOGIN.contains(one.code())
-                            ? authenticate(link, place, password.get(), within)
+                            ? authenticate(link, target, password.get(), within)
                             : Future.failedFuture(refused));
         }
-        return authenticate(link, place, password.get(), within)
-                .recover(refused -> place.use() == LoginUse.ALWAYS
+        return authenticate(link, target, password.get(), within)
+                .recover(refused -> target.use() == LoginUse.ALWAYS
                         ? Future.failedFuture(refused)
-                        : withoutLogin(link, place, refused, within));
+                        : withoutLogin(link, target, refused, within));
     }
 
     private static Future<RedisConnection> authenticate(
-            RedisConnection link, ConnectionTarget place, String password, Duration within) {
-        String[] words = place.login()
+            RedisConnection link, ConnectionTarget target, String password, Duration within) {
+        String[] words = target.login()
                 .flatMap(Login::user)
                 .map(user -> List.of("AUTH", user, password))
                 .orElseGet(() -> List.of("AUTH", password))
@@ -135,16 +135,16 @@ public record RedisConnector(
     }
 
     /**
-     * One that answers all the same has no login, which is how most sentinels are beside a Redis with a password. How it
-     * refuses AUTH then differs by version, and by whether a user was named.
+     * Goes on without a login if the server answers PING after refusing AUTH, as most Sentinels beside a Redis with a
+     * password do. The refusal itself differs by version, and by whether a user was named.
      */
     private Future<RedisConnection> withoutLogin(
-            RedisConnection link, ConnectionTarget place, Throwable refused, Duration within) {
+            RedisConnection link, ConnectionTarget target, Throwable refused, Duration within) {
         if (!(refused instanceof RedisRefusedException)) {
             return Future.failedFuture(refused);
         }
         return link.ask(within, "PING")
-                .onSuccess(pong -> open.accept(place))
+                .onSuccess(pong -> open.accept(target))
                 .map(link)
                 .recover(closed -> Future.failedFuture(refused));
     }

@@ -1,13 +1,13 @@
 package org.bolabaden.outrider.redis;
 
-/** A server does not speak as a Redis does. Its message has none of the server's words. */
+/** Thrown when a server does not speak the Redis protocol. The message never quotes the server. */
 public final class RedisProtocolException extends Exception {
     private static final long serialVersionUID = 1L;
 
     /**
-     * One of many, so that it has no trace.
+     * Creates the exception without a stack trace, since it can be frequent.
      *
-     * @param message what is wrong, in words of ours
+     * @param message what is wrong, in our own words
      */
     public RedisProtocolException(String message) {
         super(message, null, false, false);

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.redis;
 import org.bolabaden.outrider.observe.PrintableText;
 
 /**
- * A server refused what it was asked. Its message has the server's words, but for an answer to {@code AUTH}: such an error may
- * repeat the password, as Redis' own do, so that its kind alone is kept.
+ * Thrown when a Redis server refuses a command. The message quotes the server, except after {@code AUTH}: that error
+ * may repeat the password, so only its code is kept.
  */
 public final class RedisRefusedException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -25,12 +25,12 @@ public final class RedisRefusedException extends Exception {
         return new RedisRefusedException(login ? kind : PrintableText.line(refusal.message(), LONGEST), kind, login);
     }
 
-    /** Its kind: {@code WRONGPASS}, {@code NOPERM}, {@code ERR}. */
+    /** Returns the error's code, such as {@code WRONGPASS}, {@code NOPERM} or {@code ERR}. */
     public String code() {
         return code;
     }
 
-    /** Whether it was the login that was refused. */
+    /** Returns true if the refused command was {@code AUTH}. */
     public boolean isOfLogin() {
         return login;
     }

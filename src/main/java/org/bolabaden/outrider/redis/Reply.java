@@ -10,7 +10,7 @@ public sealed interface Reply {
 
     /** A refusal: {@code NOAUTH Authentication required.} */
     record Refusal(String message) implements Reply {
-        /** Its first word, which is its kind, in small letters. */
+        /** Returns the error's code, which is its first word, in lower case. */
         public String code() {
             int end = message.indexOf(' ');
             String word = end < 0 ? message : message.substring(0, end);
@@ -18,24 +18,24 @@ public sealed interface Reply {
         }
     }
 
-    /** Several. */
+    /** A reply that is a list of replies. */
     record Several(List<Reply> values) implements Reply {}
 
-    /** The values of a list, those that are lists themselves as nothing; of anything else the one value. */
+    /** Returns a list's values as strings, with "" for a nested list. Any other reply gives its single value. */
     default List<String> words() {
         return this instanceof Several several
                 ? several.values().stream().map(Reply::text).toList()
                 : List.of(text());
     }
 
-    /** The values of a list of lists; nothing of anything else. */
+    /** Returns the values of a list of lists, or an empty list for any other reply. */
     default List<List<String>> lists() {
         return this instanceof Several several
                 ? several.values().stream().map(Reply::words).toList()
                 : List.of();
     }
 
-    /** The one value; of a list nothing. */
+    /** Returns the reply's single value, or "" for a list. */
     default String text() {
         return switch (this) {
             case Text text -> text.value();

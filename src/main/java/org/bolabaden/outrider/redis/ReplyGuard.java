@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Stands in front of the parser of the Vert.x Redis client, and passes on only whole answers that keep to {@link ReplyLimits}.
- * That parser believes the sizes that a server announces: {@code *2147483647} makes it reserve gigabytes.
+ * Stands in front of the parser of the Vert.x Redis client, and passes on only whole answers that keep to
+ * {@link ReplyLimits}. That parser believes the sizes that a server announces: {@code *2147483647} makes it reserve
+ * gigabytes.
  */
 final class ReplyGuard extends ByteToMessageDecoder {
     private final ReplyLimits limits;
@@ -20,10 +21,10 @@ final class ReplyGuard extends ByteToMessageDecoder {
     private boolean broken;
 
     /**
-     * For one connection.
+     * Creates the guard for one connection.
      *
-     * @param largest bytes that an answer may have
-     * @param end is told why the connection is of no more use, perhaps more than once, and has to close it
+     * @param largest the most bytes that an answer may have
+     * @param end is told why the connection is unusable, perhaps more than once, and must close it
      */
     ReplyGuard(int largest, Consumer<Throwable> end) {
         this.limits = new ReplyLimits(largest);
@@ -48,8 +49,8 @@ final class ReplyGuard extends ByteToMessageDecoder {
     }
 
     /**
-     * The client gives up when its greeting, PING, is refused. But a Redis that is loading, or whose default user may run no
-     * command, refuses PING and still answers AUTH and ROLE. A refused greeting therefore counts as answered.
+     * The client gives up when its greeting, PING, is refused. But a Redis that is loading, or whose default user may
+     * run no command, refuses PING and still answers AUTH and ROLE. A refused greeting therefore counts as answered.
      */
     private ByteBuf passed(ByteBuf answer) {
         if (!greeted && answer.getByte(0) == '-') {

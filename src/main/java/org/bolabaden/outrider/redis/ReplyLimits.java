@@ -6,12 +6,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Finds where an answer (RESP2) ends, and refuses one that is malformed, too large or nested too deeply. It only counts and
- * builds no values. It goes on where it stopped, so an answer that arrives in many pieces is read once.
+ * Finds where an answer (RESP2) ends, and refuses one that is malformed, too large or nested too deeply. It only counts
+ * and builds no values. It goes on where it stopped, so an answer that arrives in many pieces is read once.
  */
 final class ReplyLimits {
     private static final int LONGEST_LINE = 64 * 1024;
-    // Fifty other Sentinels with thirty fields of two words each are 3,000.
+    // The limit is ample: fifty Sentinels with thirty fields of two words each make 3,000 values.
     private static final int MOST_VALUES = 20_000;
     private static final int DEEPEST = 4;
 

@@ -11,12 +11,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Tells published messages from answers on a connection that has subscribed. The Vert.x client (4.5) does not: it waits for no
- * answer to SUBSCRIBE, so that a refusal goes unnoticed, and it takes a message for the answer to a PING that is under way.
+ * Tells published messages from answers on a connection that has subscribed. The Vert.x client (4.5) does not: it waits
+ * for no answer to SUBSCRIBE, so that a refusal goes unnoticed, and it takes a message for the answer to a PING that is
+ * under way.
  */
 final class Subscription {
     private static final Set<String> MESSAGES = Set.of("message", "pmessage");
-    // A hundred masters that fail over at once publish some two thousand within a second.
+    // Bounds the messages a second. A hundred masters that fail over at once publish some two thousand.
     private static final int MOST_MESSAGES = 10_000;
     private static final Duration SECOND = Duration.ofSeconds(1);
 
