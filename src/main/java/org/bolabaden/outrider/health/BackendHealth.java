@@ -10,16 +10,17 @@ import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.HealthRules.FlapDamping;
 
 /**
- * All that is known of one backend's health: immutable, replaced with each check.
+ * Everything that is known of one backend's health. It is immutable, and replaced with each check.
  *
- * @param state of the fall/rise machine
- * @param verdict what follows from it
- * @param last the last check; empty: none yet
- * @param transitions how often the verdict became up and down since this process knows it
- * @param latency how fast it answers
- * @param flap its penalty for coming and going
- * @param silence the row of silent failures that it is in while it is up; empty: none, or nobody guards it
- * @param served whether it has served, and no check with credit has found it dead since
+ * @param state the state of the fall/rise machine
+ * @param verdict the verdict that follows from that state
+ * @param last the last check's result; empty before the first
+ * @param transitions how often the verdict became up and down since this process started
+ * @param latency how fast the backend answers
+ * @param flap its penalty for flapping
+ * @param silence its current streak of unanswered checks while it is up; empty if it has none, or the isolation guard
+ *     is off
+ * @param served whether it has served, and no proven check has found it dead since
  */
 public record BackendHealth(
         State state,
@@ -43,46 +44,46 @@ public record BackendHealth(
      *                                                     pass, the rise-th in a row
      * </pre>
      *
-     * <p>HAProxy counts in the same way, but from its configuration a server starts as up and gets traffic before anybody
-     * asked it; here the first check decides at once, in either direction, because before it we know nothing that could
+     * <p>HAProxy counts in the same way, but from its configuration a server starts as up and gets traffic before any check; here the first check decides at once, in either direction, because before it we know nothing that could
      * weigh against its answer.
      */
     public sealed interface State {
         /** No check has finished yet. */
         record Unverified() implements State {}
 
-        /** In rotation; the last check passed. */
+        /** The backend is in rotation, and its last check passed. */
         record Up() implements State {}
 
         /**
-         * Still in rotation, with failures against it.
+         * The backend is still in rotation, but its last checks failed.
          *
-         * @param failures in a row, at least 1 and below the fall threshold
+         * @param failures the failures in a row, at least 1 and below the fall threshold
          */
         record Falling(int failures) implements State {}
 
         /**
-         * Still in rotation although enough checks failed: none of them was answered by anybody, nor was any other check, so
-         * that this node may be the one that is cut off ({@link TimeoutStreak}). A machine that nobody guards never comes here.
+         * The backend stays in rotation although enough checks failed: they got no answer, and no other host answered
+         * either, so this node may be the one that is cut off ({@link TimeoutStreak}). Only the isolation guard leads
+         * to this state.
          */
         record Suspected() implements State {}
 
         /**
-         * Still in rotation although enough checks failed: that check has never passed, and the backend answers
-         * ({@link FailureWeight}). A machine that trusts its checks never comes here.
+         * The backend stays in rotation although enough checks failed: it answers, and this check has never passed, so
+         * the check may be wrong ({@link FailureWeight}). A check that has passed before never leads to this state.
          */
         record Unpassed() implements State {}
 
-        /** Its node has no container of it now. The next check decides at once, as if nothing had been known before. */
+        /** The backend's node has no container for it now. The next check decides at once, as a first check does. */
         record Absent() implements State {}
 
-        /** Out of rotation; the last check failed. */
+        /** The backend is out of rotation, and its last check failed. */
         record Down() implements State {}
 
         /**
-         * Still out of rotation, with passed checks in its favour.
+         * The backend is still out of rotation, but its last checks passed.
          *
-         * @param passes in a row, at least 1 and below the rise threshold
+         * @param passes the passes in a row, at least 1 and below the rise threshold
          */
         record Rising(int passes) implements State {}
 
@@ -105,13 +106,15 @@ public record BackendHealth(
             return times >= thresholds.rise() ? new Up() : new Rising(times);
         }
 
-        /** The state after a failed check that says nothing against who serves. */
+        /** Returns the state after a failed check that must not take a serving backend out. */
         default State excused(Thresholds thresholds) {
             State next = next(status() == Verdict.Status.DOWN, thresholds);
             return next.status() == status() && !(this instanceof Unpassed) ? next : new Unpassed();
         }
 
-        /** What it means for traffic; never {@link Verdict.Status#HELD}, which is about what happened before. */
+        /**
+         * Returns what the state means for traffic. It is never {@link Verdict.Status#HELD}, which depends on history.
+         */
         default Verdict.Status status() {
             return switch (this) {
                 case Unverified _ -> Verdict.Status.UNVERIFIED;
@@ -128,26 +131,28 @@ public record BackendHealth(
     }
 
     /**
-     * The penalty of a backend that comes and goes: route flap damping (RFC 2439) on the state of the rise/fall machine.
+     * The penalty of a backend that comes and goes: route flap damping (RFC 2439) on the state of the rise/fall
+     * machine.
      *
      * <p>Each change of that state adds 1000. A near miss, a run of failures or of passes that ended before it changed
      * anything, adds 250: a backend that is restarted has none, one behind a link that loses packets has one every few
-     * seconds, and that is what tells the two apart. The penalty halves with each half-life. When it stands at the suppress
-     * limit or above as the backend goes down, the backend is held down: it is not trusted, although its checks may pass,
-     * until the penalty has decayed below the reuse limit. What happens meanwhile adds on, up to a ceiling, so that the wait
-     * from the last change on is bounded by {@link FlapDamping#longestHold}. Coming back never begins a hold-down.
+     * seconds, and that tells the two apart. The penalty halves with each half-life. When it stands at the suppress
+     * limit or above as the backend goes down, the backend is held down: it is not trusted, although its checks may
+     * pass, until the penalty has decayed below the reuse limit. What happens meanwhile adds on, up to a ceiling, so
+     * that the wait from the last change on is bounded by {@link FlapDamping#longestHold}. Coming back never begins a
+     * hold-down.
      *
-     * <p>Near misses are ours, on the model of the RFC's smaller penalty for attribute changes. Without them only a half-life
-     * of many minutes keeps a link that loses every third check from changing the verdict three times in ten minutes, and
-     * then two restarts in five minutes would be punished for twenty.
+     * <p>Near misses are our addition, modelled on the RFC's smaller penalty for attribute changes. Without them only a
+     * half-life of many minutes keeps a link that loses every third check from changing the verdict three times in ten
+     * minutes, and then two restarts in five minutes would be punished for twenty.
      *
-     * @param penalty as it stood at that time; 0 or more
+     * @param penalty the penalty at the time {@code at}; 0 or more
      * @param at when it last changed
-     * @param halfLife in which it halves since
+     * @param halfLife the time in which the penalty halves
      * @param heldDownSince since when the backend is held down; empty: it is not
      */
     public record FlapPenalty(double penalty, Instant at, Duration halfLife, Optional<Instant> heldDownSince) {
-        /** A backend with nothing against it. */
+        /** The penalty of a backend that has never flapped. */
         static final FlapPenalty NONE = new FlapPenalty(0, Instant.EPOCH, Duration.ofSeconds(1), Optional.empty());
 
         private static final double CHANGE = 1_000;
@@ -155,13 +160,16 @@ public record BackendHealth(
 
         /** What one check meant for the rise/fall machine. */
         enum Step {
-            /** Nothing new, or nothing that counts: the first check, a change of mind about the network. */
+            /**
+             * The check changed nothing that counts as flapping, such as a first check or a suspicion of our own
+             * network.
+             */
             NONE(0),
-            /** A run of the opposite result ended before it changed anything. */
+            /** A run of failures or passes ended before it changed the verdict. */
             NEAR_MISS(FlapPenalty.NEAR_MISS),
-            /** It went down. */
+            /** The backend went down. */
             FELL(CHANGE),
-            /** It came up. */
+            /** The backend came up. */
             ROSE(CHANGE);
 
             private final double cost;
@@ -203,18 +211,18 @@ public record BackendHealth(
             return new FlapPenalty(next, now, damping.halfLife(), held);
         }
 
-        /** What is left of the penalty at that time; less than 1 is nothing. */
+        /** Returns what is left of the penalty at that time; less than 1 counts as 0. */
         public double penalty(Instant now) {
             if (penalty == 0) {
                 return 0;
             }
-            // A clock that was put back does not make it grow.
+            // A clock that was set back must not make the penalty grow.
             double elapsed = Math.max(0, Duration.between(at, now).toNanos());
             double left = penalty * Math.pow(2, -elapsed / halfLife.toNanos());
             return left < 1 ? 0 : left;
         }
 
-        /** How long until it is below that, if nothing is added. */
+        /** Returns how long the penalty takes to decay below the reuse limit, if nothing is added. */
         Duration until(int reuse, Instant now) {
             double halvings = Math.log(Math.max(1, penalty(now) / reuse)) / Math.log(2);
             return Duration.ofMillis((long) Math.ceil(halvings * halfLife.toMillis()));
@@ -226,20 +234,20 @@ public record BackendHealth(
     }
 
     /**
-     * What a check is judged by.
+     * The rules by which a check's result is judged.
      *
-     * @param thresholds how much evidence a verdict needs
-     * @param flap how flapping is damped; empty: it is not
-     * @param guarded whether silent failures count only when the network is known to work
-     * @param credit what the check is worth
+     * @param thresholds how many checks in a row change a verdict
+     * @param flap how flapping is damped; empty if it is not
+     * @param guarded whether unanswered checks count only when the network is known to work
+     * @param credit how much a failure of this check counts
      */
     record Rules(Thresholds thresholds, Optional<FlapDamping> flap, boolean guarded, FailureWeight credit) {}
 
     /**
-     * Edges counted.
+     * Counts the changes of a backend's verdict.
      *
-     * @param up to up
-     * @param down to down; one that is held and fails is no news, and is not counted
+     * @param up the changes to up
+     * @param down the changes to down, except from held, which is not news
      */
     public record Transitions(long up, long down) {
         static final Transitions NONE = new Transitions(0, 0);
@@ -253,7 +261,7 @@ public record BackendHealth(
         }
     }
 
-    /** Until when the certificate is valid that the last check saw; empty: it spoke no TLS, or did not come that far. */
+    /** Returns when the certificate that the last check saw expires; empty if the check made no TLS handshake. */
     public Optional<Instant> certificateExpiry() {
         return last.flatMap(check -> check.observed().certificateExpiry());
     }
@@ -265,7 +273,7 @@ public record BackendHealth(
     }
 
     /**
-     * A backend that was serving when we started: it stays until checks say otherwise.
+     * Returns the health of a backend that was serving when Outrider started. It stays up until checks say otherwise.
      *
      * @param address where HAProxy sends its sessions
      */
@@ -297,19 +305,18 @@ public record BackendHealth(
     }
 
     /**
-     * What is known after one more check, by rise and fall alone.
+     * Returns the backend's health after one more check, judged by rise and fall alone.
      *
-     * @param result what it saw
-     * @param finished when it ended
+     * @param finished when the check ended
      */
     public BackendHealth after(ProbeResult result, Instant finished, Thresholds thresholds) {
         return after(result, finished, new Rules(thresholds, Optional.empty(), false, FailureWeight.FULL));
     }
 
-    /** What is known after one more check. */
+    /** Returns the backend's health after one more check, judged by the given rules. */
     BackendHealth after(ProbeResult result, Instant finished, Rules rules) {
         if (result.failure().filter(FailureReason::isForbidden).isPresent()) {
-            // No evidence that may be wrong, but this node's own rule: it holds from the first time on.
+            // A forbidden address is this node's own rule and cannot be a false alarm, so the backend is down at once.
             return moved(new State.Down(), Optional.empty(), result, finished, rules);
         }
         if (result.failure().filter(FailureReason::isAbsence).isPresent()) {
@@ -319,47 +326,47 @@ public record BackendHealth(
             return moved(state.excused(rules.thresholds()), Optional.empty(), result, finished, rules);
         }
         State next = state.next(result.passed(), rules.thresholds());
-        Optional<TimeoutStreak> row = Optional.empty();
+        Optional<TimeoutStreak> streak = Optional.empty();
         if (rules.guarded() && state.status() == Verdict.Status.UP && ReachabilityEvidence.silent(result)) {
             TimeoutStreak silent = silence.orElseGet(() -> TimeoutStreak.begun(finished, verdict));
             if (next.status() == Verdict.Status.DOWN) {
                 TimeoutStreak.Weight weight = silent.weight(result.at());
                 if (weight == TimeoutStreak.Weight.WORTHLESS) {
-                    // The network came back meanwhile: this one is the first of a new row.
+                    // The network came back meanwhile, so this failure is the first of a new streak.
                     silent = TimeoutStreak.begun(finished, silent.before());
                     next = new State.Up().next(false, rules.thresholds());
                 }
                 boolean counts = weight == TimeoutStreak.Weight.COUNTS;
                 next = counts || next.status() == Verdict.Status.UP ? next : new State.Suspected();
             }
-            row = next.status() == Verdict.Status.UP ? Optional.of(silent) : Optional.empty();
+            streak = next.status() == Verdict.Status.UP ? Optional.of(silent) : Optional.empty();
         }
-        return moved(next, row, result, finished, rules);
+        return moved(next, streak, result, finished, rules);
     }
 
     /**
-     * What is known after another host was heard. Takes a suspected backend down, or clears it of suspicion; of any other
-     * the sign is kept for when its row of failures is judged.
+     * Returns the backend's health after another host answered. A suspected backend goes down or is cleared; for any
+     * other, the evidence is kept until its streak of failures is judged.
      */
     BackendHealth heard(ReachabilityEvidence sign, Instant now, Rules rules) {
         if (silence.isEmpty() || last.isEmpty()) {
             return this;
         }
-        TimeoutStreak row = silence.get().with(sign);
+        TimeoutStreak streak = silence.get().with(sign);
         if (!(state instanceof State.Suspected)) {
-            return new BackendHealth(state, verdict, last, transitions, latency, flap, Optional.of(row), served);
+            return new BackendHealth(state, verdict, last, transitions, latency, flap, Optional.of(streak), served);
         }
-        return switch (row.weight(last.get().at())) {
+        return switch (streak.weight(last.get().at())) {
             case UNKNOWN -> this;
             case COUNTS -> moved(new State.Down(), Optional.empty(), last.get(), now, rules);
             case WORTHLESS -> {
-                Verdict as = row.before().at(verdict.address());
+                Verdict as = streak.before().at(verdict.address());
                 yield new BackendHealth(new State.Up(), as, last, transitions, latency, flap, Optional.empty(), served);
             }
         };
     }
 
-    private BackendHealth moved(State next, Optional<TimeoutStreak> row, ProbeResult result, Instant now, Rules rules) {
+    private BackendHealth moved(State next, Optional<TimeoutStreak> streak, ProbeResult result, Instant now, Rules rules) {
         Latency measured = next.status() == Verdict.Status.DOWN ? Latency.UNKNOWN : latency.after(result);
         FlapPenalty flapped = flap.after(FlapPenalty.Step.of(state, next), now, rules.flap());
         Verdict judged = new VerdictRules(this, next, flapped, result, rules).at(now);
@@ -367,31 +374,31 @@ public record BackendHealth(
         Transitions counted = transitions.and(verdict.status(), judged.status());
         boolean credited = rules.credit().proven();
         boolean serves = next.status() == Verdict.Status.UP || (served && !credited);
-        return new BackendHealth(next, judged, Optional.of(result), counted, measured, flapped, row, serves);
+        return new BackendHealth(next, judged, Optional.of(result), counted, measured, flapped, streak, serves);
     }
 
     private Optional<InetAddress> address(ProbeResult result, Verdict judged) {
         boolean adopted = verdict.adopted()
-                || silence.filter(row -> row.before().adopted()).isPresent();
-        // Where HAProxy sends sessions is no worse than where a check has just failed.
+                || silence.filter(streak -> streak.before().adopted()).isPresent();
+        // An adopted backend keeps HAProxy's address, which is no worse than an address whose check has just failed.
         return adopted && judged.up() && !result.passed()
                 ? verdict.address()
                 : result.address().map(InetSocketAddress::getAddress).or(verdict::address);
     }
 
-    /** The status, while nothing speaks against it: up after a passed check, down after a failed one; empty: not so. */
+    /** Returns the status if the last check agrees with it (up after a pass, down after a failure), else empty. */
     Optional<Verdict.Status> settled() {
         boolean up = state instanceof State.Up && verdict.status() == Verdict.Status.UP;
         boolean down = state instanceof State.Down;
         return up || down ? Optional.of(verdict.status()) : Optional.empty();
     }
 
-    /** Whether nobody was heard since it fell silent. */
+    /** Returns true if no other host has answered since this backend fell silent. */
     boolean failedWithoutEvidence() {
-        return silence.filter(row -> row.worked().isEmpty()).isPresent();
+        return silence.filter(streak -> streak.worked().isEmpty()).isPresent();
     }
 
-    /** When it came back after having been down; empty: it is not up, or was never seen to be anything else. */
+    /** Returns when the backend came back after being down; empty if it is not up, or was never down. */
     public Optional<Instant> recovered() {
         return verdict.up() && transitions.down() > 0 ? Optional.of(verdict.since()) : Optional.empty();
     }

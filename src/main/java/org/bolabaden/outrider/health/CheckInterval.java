@@ -6,35 +6,36 @@ import org.bolabaden.outrider.health.BackendHealth.State;
 import org.bolabaden.outrider.registry.HealthRules.SlowPace;
 
 /**
- * When the next check of a backend starts, counted from the start of the last one.
+ * Decides when a backend's next check starts, counted from the start of the last one. There are four speeds.
  *
- * <p>Four speeds. Decided and up: the interval, shortened by chance each time so that many backends do not fall into
- * step; never lengthened, so that what the user wrote is the longest that a fault can go unasked. Undecided (failures against one that is up, passes in favour of one that is down): the fast interval, so
- * that after the first sign the verdict takes (fall - 1) fast checks and not as many slow ones. Down: half the interval,
- * because recovery is worth finding; with 2 s, 250 ms and rise 2 the mean is 0.5 s to the first pass and 0.25 s to the
- * second. The same while it is suspected ({@link State.Suspected}).
+ * <p>A backend that is up is checked at its interval, randomly shortened so that backends do not fall into step. The
+ * interval is never lengthened, so it is the longest time that a fault can go unchecked.
  *
- * <p>Down for long: the slow interval, when that is longer. Whoever has been away for ten minutes is not expected back within the second,
- * and is found within the slow interval all the same; the pass that finds it makes it undecided, and so fast.
+ * <p>An undecided backend (up with failures, or down with passes) is checked at the fast interval, so that the verdict
+ * takes (fall - 1) fast checks after the first sign. The fast interval has no jitter: it is short-lived, and a hanging
+ * backend's next check should start just as the last one times out.
  *
- * <p>The fast interval has no jitter: it is short-lived, and a hanging backend's next check is to start just as the last
- * one times out.
+ * <p>A backend that is down or {@linkplain State.Suspected suspected} is checked at half its interval, to find its
+ * recovery soon. With 2 s, 250 ms and rise 2, the mean is 0.5 s to the first pass and 0.25 s to the second.
+ *
+ * <p>A backend that has been down for long is checked at the slow interval, if that is longer. After ten minutes it is
+ * not expected back within a second, and its first pass makes it undecided, and so fast again.
  *
  * @param fast the fast interval
- * @param jitter share of the interval by which it is shortened at most; 0 to 0.5
- * @param slow the pace for who is down for long; empty: none
+ * @param jitter the largest share by which an interval is shortened; 0 to 0.5
+ * @param slow the pace for backends that are down for long, if any
  */
 public record CheckInterval(Duration fast, double jitter, Optional<SlowPace> slow) {
-    // For so long a container that left may be one that is only made anew.
+    // A container that has been absent for less than this time may only be being recreated, so it is checked fast.
     private static final Duration RESTART = Duration.ofSeconds(10);
 
     /**
-     * The delay.
+     * Returns the delay until the backend's next check.
      *
-     * @param state after the check
-     * @param lasting for how long the verdict stands
+     * @param state the state after the last check
+     * @param lasting for how long the verdict has stood
      * @param interval the backend's regular interval
-     * @param random 0 to 1, evenly spread
+     * @param random a uniform random number from 0 to 1
      */
     public Duration delay(State state, Duration lasting, Duration interval, double random) {
         Duration shortest = fast.compareTo(interval) < 0 ? fast : interval;
@@ -54,13 +55,16 @@ public record CheckInterval(Duration fast, double jitter, Optional<SlowPace> slo
         };
     }
 
-    /** The delay of one that is watched with little attention: that pace, varied, but never sooner than usual. */
+    /**
+     * Returns the delay for a backend that is checked less often: the given pace with jitter, but at least the usual.
+     */
     Duration seldom(Duration pace, Duration usual, double random) {
         return longer(usual, vary(pace, random));
     }
 
     private Duration half(Duration interval, Duration shortest, double random) {
-        // Not dividedBy, which goes by way of BigDecimal and costs more than all else that a result does here.
+        // Duration.dividedBy is avoided: it uses BigDecimal, and costs more than everything else that a result causes
+        // here.
         return longer(shortest, vary(Duration.ofNanos(interval.toNanos() / 2), random));
     }
 

@@ -5,21 +5,21 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.bolabaden.outrider.registry.BackendId;
 
-/** How closely this node watches a backend while it and those who watch closely are of one mind. */
+/** Lets this node check a backend less often while its verdict agrees with the nodes that check it closely. */
 @FunctionalInterface
 public interface CheckPacing {
-    /** Every backend at its own interval. */
+    /** The pacing that checks every backend at its own interval. */
     CheckPacing CLOSE = (backend, settled) -> Optional.empty();
 
     /**
-     * From one check to the next while nothing speaks against the verdict. Called after each check; must be quick.
+     * Returns the time between checks while nothing contradicts the verdict. Called after each check; must be quick.
      *
-     * @param settled up or down
-     * @return never sooner than this; empty: at its own interval
+     * @param settled the verdict, up or down
+     * @return the shortest time to the next check; empty for the backend's own interval
      */
     Optional<Duration> pace(BackendId backend, Verdict.Status settled);
 
-    /** The same; where it says nothing of a healthy backend, that does. */
+    /** Returns a pacing that asks {@code other} about each healthy backend for which this one sets no pace. */
     default CheckPacing orWhileUp(Function<BackendId, Optional<Duration>> other) {
         return (backend, settled) -> {
             Optional<Duration> own = pace(backend, settled);

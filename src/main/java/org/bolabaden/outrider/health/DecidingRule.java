@@ -2,24 +2,24 @@ package org.bolabaden.outrider.health;
 
 import org.bolabaden.outrider.observe.Worded;
 
-/** The rules that make verdicts. The word is the contract's: API, {@code explain}. */
+/** The rules that can decide a verdict. Their names are public: the API and {@code explain} show them. */
 public enum DecidingRule implements Worded {
-    /** Nothing gets traffic before its first check, and that one decides at once. */
+    /** A backend gets no traffic before its first check, and that check decides at once. */
     FIRST_CHECK,
-    /** So many checks in a row failed. */
+    /** Enough checks in a row failed to take the backend out. */
     FALL,
-    /** So many checks in a row passed. */
+    /** Enough checks in a row passed to bring the backend back. */
     RISE,
-    /** It comes and goes: {@link BackendHealth.FlapPenalty}. */
+    /** The backend flaps: see {@link BackendHealth.FlapPenalty}. */
     FLAP,
-    /** Nothing answers any more, so what was held before stays: {@link TimeoutStreak}. */
+    /** No other host answers either, so the previous verdict stays: see {@link TimeoutStreak}. */
     ISOLATION,
-    /** It serves, or did, and this check has never passed: {@link FailureWeight}. */
+    /** The backend serves or did serve, and its check has never passed: see {@link FailureWeight}. */
     NEVER_PASSED,
-    /** Its node has no container of it, and says so. */
+    /** The backend's node reports that it has no container for it. */
     ABSENT,
-    /** It was serving when this process started. */
+    /** The backend was serving when this process started. */
     ADOPTED,
-    /** Not judged here: an assumption, or another sidecar's word. */
+    /** The verdict was not made on this node: it is an assumption, or another node's report. */
     TOLD
 }

@@ -5,14 +5,14 @@ import java.util.Optional;
 import org.bolabaden.outrider.probe.FailureReason;
 
 /**
- * What a verdict went by, as it stood when it was made.
+ * The evidence for a verdict, as it stood when the verdict was made.
  *
- * @param checks in a row that agreed; 0: none were needed
- * @param lastFailure why the last check failed that did; empty: none has
- * @param penalty of flapping
- * @param heldDownSince since when it is held down for flapping; empty: it is not
+ * @param checks how many checks in a row agreed; 0 if none were needed
+ * @param lastFailure the reason of the last failed check; empty if none has failed
+ * @param penalty the penalty for flapping
+ * @param heldDownSince since when the backend is held down for flapping; empty if it is not
  */
 public record Evidence(int checks, Optional<FailureReason> lastFailure, int penalty, Optional<Instant> heldDownSince) {
-    /** None was needed. */
+    /** The evidence of a verdict that needed none. */
     public static final Evidence NONE = new Evidence(0, Optional.empty(), 0, Optional.empty());
 }

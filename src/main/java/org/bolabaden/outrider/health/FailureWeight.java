@@ -8,24 +8,24 @@ import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.Check;
 
 /**
- * What a check is worth against a backend that serves. One that has never passed, for no backend of its service, may ask
- * the wrong question: another path, plain HTTP where TLS is spoken, a page behind a login. So it takes out nobody who
- * answers in any way; who refuses the connection serves nobody. Pure.
+ * Decides how much a failed check counts against a serving backend. A check that has never passed for any backend of
+ * its service may ask the wrong question: another path, plain HTTP to a TLS port, a page behind a login. So it takes
+ * out no backend that answers in any way, while a backend that refuses the connection is still taken out. Pure.
  *
- * @param proven whether it has passed for one of the service's backends since it is written so
- * @param check the check; empty: not known
+ * @param proven whether the check, as now configured, has passed for one of the service's backends
+ * @param check the check; empty if unknown
  */
 record FailureWeight(boolean proven, Optional<Check> check) {
-    /** That of a check which is known to ask the right question. */
+    /** The weight of a check that is known to ask the right question. */
     static final FailureWeight FULL = new FailureWeight(true, Optional.empty());
 
-    private static final Set<Kind> NOBODY_THERE = Set.of(Kind.REFUSED, Kind.CONNECT_TIMEOUT, Kind.UNREACHABLE);
+    private static final Set<Kind> NO_CONNECTION = Set.of(Kind.REFUSED, Kind.CONNECT_TIMEOUT, Kind.UNREACHABLE);
 
-    /** Whether that failure leaves open that the backend serves. */
+    /** Returns true if the backend may still be serving in spite of this failure. */
     boolean excuses(ProbeResult result) {
         return !proven
                 && result.failure()
-                        .filter(failure -> asksElsewhere() || !NOBODY_THERE.contains(failure.kind()))
+                        .filter(failure -> asksElsewhere() || !NO_CONNECTION.contains(failure.kind()))
                         .isPresent();
     }
 
@@ -34,7 +34,7 @@ record FailureWeight(boolean proven, Optional<Check> check) {
                 .isPresent();
     }
 
-    /** What was asked and answered, and what to write instead, in one line. */
+    /** Says in one line what the check asked, what came back, and what to configure instead. */
     String remedy(FailureReason failure) {
         String asked = check.map(FailureWeight::question).orElse("it") + ": " + failure;
         return asked + ". Write a check that fits into services.yaml: "

@@ -8,18 +8,18 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.registry.BackendId;
 
 /**
- * Which changes of a verdict are events. A backend that is held down for flapping is reported once, when its checks pass
- * again and it is not trusted, and once when that ends; what it does in between is what it is held down for.
+ * Decides which changes of a verdict are events. A backend that is held down for flapping is reported once when its
+ * checks pass but it is not trusted, and once when the hold ends. Its changes in between are not reported.
  */
 public final class HealthEvents {
-    private final Set<BackendId> toldHeld = ConcurrentHashMap.newKeySet();
+    private final Set<BackendId> reportedHeld = ConcurrentHashMap.newKeySet();
 
-    /** The event; empty: nothing that an operator needs to read. */
+    /** Returns the event for a change of verdict, or empty if an operator need not read of it. */
     public Optional<Event> of(VerdictChange change) {
         BackendId id = change.backend().id();
         boolean wasHeldDown = heldDown(change.before());
         boolean isHeldDown = heldDown(change.after());
-        if (!isHeldDown && wasHeldDown && toldHeld.remove(id)) {
+        if (!isHeldDown && wasHeldDown && reportedHeld.remove(id)) {
             return Optional.of(event(Event.info("backend_released"), change, Status.HELD));
         }
         Status from = change.before().status();
@@ -32,10 +32,10 @@ public final class HealthEvents {
         return switch (to) {
             case UP -> Optional.of(event(Event.info("backend_up"), change, from));
             case HELD ->
-                toldHeld.add(id) ? Optional.of(event(Event.warn("backend_held"), change, from)) : Optional.empty();
+                reportedHeld.add(id) ? Optional.of(event(Event.warn("backend_held"), change, from)) : Optional.empty();
             case DOWN ->
                 from == Status.HELD ? Optional.empty() : Optional.of(event(Event.warn("backend_down"), change, from));
-            // Whoever stops a container means to: no more than a note.
+            // A container is usually stopped on purpose, so its absence is only logged as information.
             case ABSENT -> Optional.of(event(Event.info("backend_absent"), change, from));
             case UNVERIFIED -> Optional.empty();
         };
@@ -43,7 +43,7 @@ public final class HealthEvents {
 
     /** Forgets backends that are no longer listed. */
     public void retain(Set<BackendId> listed) {
-        toldHeld.retainAll(listed);
+        reportedHeld.retainAll(listed);
     }
 
     private static boolean heldDown(Verdict verdict) {

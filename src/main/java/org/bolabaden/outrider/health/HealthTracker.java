@@ -35,8 +35,8 @@ import org.bolabaden.outrider.registry.Stage;
  * Keeps the health of every backend that the registry lists, and tells one listener of every change of a verdict.
  *
  * <p>Results arrive on the probe loop's thread, one at a time; answers of witnesses and {@link #replace} may come from
- * others, and wait for each other. Readers see each backend whole and never wait: all of them swap immutable values in a
- * concurrent map.
+ * others, and wait for each other. Readers see each backend whole and never wait: all of them swap immutable values in
+ * a concurrent map.
  */
 public final class HealthTracker implements ProbeListener, Stage {
     private static final int OTHERS = 4;
@@ -44,27 +44,26 @@ public final class HealthTracker implements ProbeListener, Stage {
     private final InstantSource clock;
     private final DoubleSupplier random;
     private final Consumer<VerdictChange> listener;
-    private final ReachabilityCheck inquiry;
+    private final ReachabilityCheck reachability;
     private final IsolationWatch watch;
     private final Map<BackendId, BackendHealth> health = new ConcurrentHashMap<>();
     private Map<BackendId, Backend> listed = Map.of();
-    // The checks that have passed, each for one backend of that service at least; and for which backends.
+    // The checks that have passed for at least one backend of their service, and the backends for which they passed.
     private final Set<Asked> passed = new HashSet<>();
     private final Set<BackendId> passing = new HashSet<>();
     private volatile Judgement judgement;
-    private volatile CheckPacing attention = CheckPacing.CLOSE;
+    private volatile CheckPacing pacing = CheckPacing.CLOSE;
 
     /**
-     * The numbers that verdicts and pace follow.
+     * The settings by which verdicts are made and checks are paced.
      *
-     * @param thresholds how much evidence a verdict needs
+     * @param thresholds how many checks in a row change a verdict
      * @param cadence how soon the next check comes
-     * @param flap how flapping is damped; empty: it is not
+     * @param flap how flapping is damped; empty if it is not
      * @param guarded whether the isolation guard is on
      */
     public record Judgement(
             Thresholds thresholds, CheckInterval cadence, Optional<HealthRules.FlapDamping> flap, boolean guarded) {
-        /** As the node's settings give them. */
         public static Judgement of(NodeSettings.HealthChecks settings) {
             HealthRules rules = settings.judgement();
             return new Judgement(
@@ -74,12 +73,12 @@ public final class HealthTracker implements ProbeListener, Stage {
                     rules.isolation().isPresent());
         }
 
-        BackendHealth.Rules rules(boolean elsewhere, FailureWeight credit) {
-            return new BackendHealth.Rules(thresholds, flap, guarded && elsewhere, credit);
+        BackendHealth.Rules rules(boolean elsewhere, FailureWeight weight) {
+            return new BackendHealth.Rules(thresholds, flap, guarded && elsewhere, weight);
         }
     }
 
-    /** A check, and the service whose backends are asked by it. */
+    /** A check, and the service whose backends it checks. */
     private record Asked(ServiceName service, Check check) {
         static Asked of(Backend backend) {
             return new Asked(backend.id().service(), backend.check());
@@ -87,27 +86,28 @@ public final class HealthTracker implements ProbeListener, Stage {
     }
 
     /**
-     * Creates an empty board.
+     * Creates a tracker without backends.
      *
-     * @param random evenly spread in 0 to 1, for the jitter
-     * @param listener called on the thread that brought the news; must be quick, and must not wait for who uses the board
-     * @param inquiry looks at the world outside
+     * @param random supplies uniform numbers from 0 to 1, for the jitter
+     * @param listener is called on the thread that brought the result; must be quick, and must not wait for other users
+     *     of the tracker
+     * @param reachability finds out whether other hosts can be reached
      */
     public HealthTracker(
             Judgement judgement,
             InstantSource clock,
             DoubleSupplier random,
             Consumer<VerdictChange> listener,
-            ReachabilityCheck inquiry) {
+            ReachabilityCheck reachability) {
         this.judgement = judgement;
         this.clock = clock;
         this.random = random;
         this.listener = listener;
-        this.inquiry = inquiry;
-        this.watch = new IsolationWatch(inquiry);
+        this.reachability = reachability;
+        this.watch = new IsolationWatch(reachability);
     }
 
-    /** Makes these the backends that are judged. What is known of those that stay is kept; of new ones nothing is. */
+    /** Sets the backends that are judged. Those that stay keep their health; new ones start unverified. */
     public synchronized void replace(List<Backend> backends) {
         Map<BackendId, Backend> next = new HashMap<>();
         for (Backend backend : backends) {
@@ -122,10 +122,10 @@ public final class HealthTracker implements ProbeListener, Stage {
     }
 
     /**
-     * Holds those for up that serve already and that no check has judged yet; a verdict stands.
+     * Marks backends as up that already serve, unless a trustworthy check has judged them.
      *
-     * @param serving where HAProxy sends the sessions of each
-     * @return whether there was one
+     * @param serving where HAProxy sends each backend's sessions
+     * @return true if any backend was adopted
      */
     public synchronized boolean adopt(Map<BackendId, InetAddress> serving) {
         boolean any = false;
@@ -144,15 +144,15 @@ public final class HealthTracker implements ProbeListener, Stage {
         return before != null && after != null && before.check().equals(after.check());
     }
 
-    /** Whether a check that has never passed is all there is against it, and it answers. */
+    /** Returns true if the backend answers, and is down only by a check that has never passed. */
     private boolean isInDoubt(BackendId id, BackendHealth known) {
         Backend backend = listed.get(id);
         return backend != null
                 && known.state().status() == Verdict.Status.DOWN
-                && known.last().filter(credit(backend)::excuses).isPresent();
+                && known.last().filter(failureWeight(backend)::excuses).isPresent();
     }
 
-    private FailureWeight credit(Backend backend) {
+    private FailureWeight failureWeight(Backend backend) {
         return new FailureWeight(passed.contains(Asked.of(backend)), Optional.of(backend.check()));
     }
 
@@ -162,7 +162,7 @@ public final class HealthTracker implements ProbeListener, Stage {
         replace(running.registry().backends());
     }
 
-    /** Judges by these numbers from the next check on. */
+    /** Uses these settings for verdicts from the next check on. */
     public synchronized void configure(Judgement next) {
         judgement = next;
         if (!next.guarded()) {
@@ -176,26 +176,26 @@ public final class HealthTracker implements ProbeListener, Stage {
         BackendHealth known = health.get(id);
         Duration interval = backend.check().schedule().interval();
         if (known == null) {
-            // Taken out of the registry while its check was in flight.
+            // The backend left the registry while its check was running.
             return interval;
         }
         if (isOvertaken(backend, result, known)) {
             return judgement.cadence().delay(known.state(), Duration.ZERO, interval, random.getAsDouble());
         }
         Instant now = clock.instant();
-        // A pass while nobody waits for a sign, which is nearly all there is, is spared the question.
+        // Nearly all results are passes while no backend is silent; these skip the question whether the host is remote.
         boolean matters = watch.waits() || ReachabilityEvidence.silent(result);
         boolean elsewhere = judgement.guarded() && matters && elsewhere(backend, result, known);
         if (elsewhere && watch.waits()) {
             ReachabilityEvidence.of(id.endpoint().host(), result, now).ifPresent(this::onReachable);
         }
-        // A sign may have changed what was known of this very backend.
+        // The evidence just recorded may have changed this very backend's health, so it is read again.
         BackendHealth before = health.getOrDefault(id, known);
         if (result.passed() && passing.add(id)) {
             passed.add(Asked.of(backend));
         }
-        FailureWeight credit = result.passed() ? FailureWeight.FULL : credit(backend);
-        BackendHealth after = before.after(result, now, judgement.rules(elsewhere, credit));
+        FailureWeight weight = result.passed() ? FailureWeight.FULL : failureWeight(backend);
+        BackendHealth after = before.after(result, now, judgement.rules(elsewhere, weight));
         put(backend, before, after);
         if (elsewhere && (after.failedWithoutEvidence() || before.failedWithoutEvidence())) {
             watch.judged(id, after, now, this::hosts);
@@ -207,29 +207,29 @@ public final class HealthTracker implements ProbeListener, Stage {
                 && result.failure()
                         .filter(why -> why.kind().equals(FailureReason.Kind.REFUSED))
                         .isPresent()) {
-            // No lost packet and no pause of a server looks like that.
+            // A refusal cannot come from a lost packet or a server's pause, so it is confirmed twice as fast.
             return Duration.ofNanos(usual.toNanos() / 2);
         }
         return after.settled()
-                .flatMap(status -> attention.pace(id, status))
+                .flatMap(status -> pacing.pace(id, status))
                 .map(seldom -> judgement.cadence().seldom(seldom, usual, chance))
                 .orElse(usual);
     }
 
-    /** Whether it timed out while one that began later passed: those are no failures in a row. */
+    /** Returns true if the check timed out while a later one passed, so that it is not a failure in a row. */
     private static boolean isOvertaken(Backend backend, ProbeResult result, BackendHealth known) {
         return result.failure().filter(FailureReason::isTimeout).isPresent()
                 && known.last()
                         .filter(last -> last.passed()
                                 && last.at().isAfter(result.at())
-                                // A clock that was put back must not excuse all that follow.
+                                // The bound keeps a clock that was set back from excusing all later timeouts.
                                 && last.at()
                                         .isBefore(result.at()
                                                 .plus(backend.check().schedule().timeout())))
                         .isPresent();
     }
 
-    /** The last check that a verdict over a hanging backend needs starts when half of the one before has passed. */
+    /** Starts the last check that is needed to take a hanging backend out when the previous one is half over. */
     @Override
     public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
         State twoToGo = new State.Falling(judgement.thresholds().fall() - 2);
@@ -243,12 +243,12 @@ public final class HealthTracker implements ProbeListener, Stage {
                 .map(any -> after);
     }
 
-    /** Watches as closely as that says from the next check on. */
+    /** Sets the pacing of checks, from each backend's next check on. */
     public void setCheckPacing(CheckPacing next) {
-        attention = next;
+        pacing = next;
     }
 
-    /** Another host answered: a backend's, or a witness. Any thread. */
+    /** Records that another host answered, a backend or a witness. Any thread may call it. */
     public synchronized void onReachable(ReachabilityEvidence sign) {
         if (!watch.waits()) {
             return;
@@ -258,7 +258,7 @@ public final class HealthTracker implements ProbeListener, Stage {
             BackendHealth before = health.get(id);
             Backend backend = listed.get(id);
             if (before != null && backend != null) {
-                put(backend, before, before.heard(sign, now, judgement.rules(true, credit(backend))));
+                put(backend, before, before.heard(sign, now, judgement.rules(true, failureWeight(backend))));
             }
         }
         watch.onReachable(sign, now, id -> {
@@ -268,7 +268,7 @@ public final class HealthTracker implements ProbeListener, Stage {
     }
 
     private boolean elsewhere(Backend backend, ProbeResult result, BackendHealth known) {
-        return inquiry.isRemote(
+        return reachability.isRemote(
                 backend, result.address().map(InetSocketAddress::getAddress).or(known.verdict()::address));
     }
 
@@ -284,7 +284,7 @@ public final class HealthTracker implements ProbeListener, Stage {
         Set<String> hosts = new TreeSet<>();
         listed.forEach((id, backend) -> {
             BackendHealth known = health.get(id);
-            if (known != null && inquiry.isRemote(backend, known.verdict().address())) {
+            if (known != null && reachability.isRemote(backend, known.verdict().address())) {
                 hosts.add(id.endpoint().host());
             }
         });
@@ -292,8 +292,8 @@ public final class HealthTracker implements ProbeListener, Stage {
     }
 
     /**
-     * Whom to ask whether the network works: backends on other hosts that are not silent themselves and answered last
-     * time, one a host, at most {@value #OTHERS}.
+     * Returns up to {@value #OTHERS} backends to check as a test of the network: each on another remote host, and each
+     * having answered its last check.
      */
     public synchronized List<BackendId> others() {
         Set<String> hosts = new HashSet<>();
@@ -305,7 +305,7 @@ public final class HealthTracker implements ProbeListener, Stage {
                     && known.last()
                             .filter(last -> !ReachabilityEvidence.silent(last))
                             .isPresent()
-                    && inquiry.isRemote(entry.getValue(), known.verdict().address())
+                    && reachability.isRemote(entry.getValue(), known.verdict().address())
                     && hosts.add(entry.getKey().endpoint().host())) {
                 others.add(entry.getKey());
             }
@@ -313,22 +313,22 @@ public final class HealthTracker implements ProbeListener, Stage {
         return others;
     }
 
-    /** Whether this node seems to be cut off; empty: it does not. */
+    /** Returns the isolation if this node seems to be cut off, else empty. */
     public Optional<Isolation> isolation() {
         return watch.isolation();
     }
 
-    /** What is known of that backend now; empty: it is not in the registry. */
+    /** Returns the backend's present health, or empty if it is not in the registry. */
     public Optional<BackendHealth> of(BackendId backend) {
         return Optional.ofNullable(health.get(backend));
     }
 
-    /** What is known of every backend now: a copy. */
+    /** Returns a copy of every backend's present health. */
     public Map<BackendId, BackendHealth> snapshot() {
         return Map.copyOf(health);
     }
 
-    /** The verdicts alone, as the plan needs them: a copy. */
+    /** Returns a copy of every backend's verdict. */
     public Map<BackendId, Verdict> verdicts() {
         Map<BackendId, Verdict> verdicts = new HashMap<>();
         health.forEach((id, known) -> verdicts.put(id, known.verdict()));

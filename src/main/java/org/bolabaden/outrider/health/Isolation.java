@@ -3,9 +3,9 @@ package org.bolabaden.outrider.health;
 import java.time.Instant;
 
 /**
- * This node seems to be cut off from all others.
+ * The finding that this node seems to be cut off from all others.
  *
- * @param since nobody was heard after that
- * @param reason who was asked in vain, in one line for people
+ * @param since when the last other host fell silent
+ * @param reason one line for operators that names the hosts that did not answer
  */
 public record Isolation(Instant since, String reason) {}

@@ -13,39 +13,39 @@ import org.bolabaden.outrider.health.BackendHealth.State;
 import org.bolabaden.outrider.registry.BackendId;
 
 /**
- * Watches over this node's own connection: which backends are silent while nobody else was heard, whom to ask, and when
- * that makes it look cut off. {@link TimeoutStreak} decides about a backend, {@link LocalLinkState} about the node; this keeps both
- * going. Confined to the board's lock.
+ * Watches this node's own link. It tracks the backends that are silent while no other host has answered, has other
+ * hosts asked, and decides when the node looks cut off. {@link TimeoutStreak} decides about a backend and
+ * {@link LocalLinkState} about the node. Guarded by the lock of {@link HealthTracker}.
  */
 final class IsolationWatch {
     private static final int NAMED = 8;
 
-    private final ReachabilityCheck inquiry;
+    private final ReachabilityCheck reachability;
     private final Set<BackendId> unheard = new LinkedHashSet<>();
-    private LocalLinkState uplink = new LocalLinkState.Working();
+    private LocalLinkState link = new LocalLinkState.Working();
     private Instant asked = Instant.EPOCH;
     private volatile Optional<Isolation> isolation = Optional.empty();
 
-    IsolationWatch(ReachabilityCheck inquiry) {
-        this.inquiry = inquiry;
+    IsolationWatch(ReachabilityCheck reachability) {
+        this.reachability = reachability;
     }
 
-    /** The isolation that holds now. Any thread. */
+    /** Returns the present isolation, if any. Any thread may call it. */
     Optional<Isolation> isolation() {
         return isolation;
     }
 
-    /** Whether a sign would change anything. */
+    /** Returns true if an answer from another host would change anything. */
     boolean waits() {
-        return !unheard.isEmpty() || !(uplink instanceof LocalLinkState.Working);
+        return !unheard.isEmpty() || !(link instanceof LocalLinkState.Working);
     }
 
-    /** Backends that are silent while nobody else was heard: a copy. */
+    /** Returns a copy of the list of backends that are silent while no other host has answered. */
     List<BackendId> unheard() {
         return List.copyOf(unheard);
     }
 
-    /** Takes in what a check made of a backend on another host. */
+    /** Records a remote backend's health after a check, and has other hosts asked if it is silent. */
     void judged(BackendId id, BackendHealth health, Instant now, Supplier<Collection<String>> hosts) {
         if (!health.failedWithoutEvidence()) {
             unheard.remove(id);
@@ -53,56 +53,57 @@ final class IsolationWatch {
         }
         unheard.add(id);
         boolean suspected = health.state() instanceof State.Suspected;
-        LocalLinkState next = uplink.silent(now, suspected);
-        if (next instanceof LocalLinkState.Isolated cut && !(uplink instanceof LocalLinkState.Isolated)) {
+        LocalLinkState next = link.silent(now, suspected);
+        if (next instanceof LocalLinkState.Isolated cut && !(link instanceof LocalLinkState.Isolated)) {
             isolation = Optional.of(new Isolation(cut.since(), reason(hosts.get())));
-            inquiry.isolated(isolation.get());
+            reachability.isolated(isolation.get());
         }
-        uplink = next;
+        link = next;
         // While isolated, the suspected backends themselves are asked often enough to notice the end.
         if (isolation.isEmpty() || !now.isBefore(asked.plus(LocalLinkState.PATIENCE))) {
             asked = now;
-            inquiry.ask();
+            reachability.ask();
         }
     }
 
-    /** Takes in that somebody was heard, and what that made of the backends that waited for it. */
+    /** Records that another host answered, and drops the silent backends that this answer has settled. */
     void onReachable(ReachabilityEvidence sign, Instant now, Predicate<BackendId> stillUnheard) {
         unheard.removeIf(id -> !stillUnheard.test(id));
-        uplink = uplink.heard(sign);
-        if (uplink instanceof LocalLinkState.Working) {
+        link = link.heard(sign);
+        if (link instanceof LocalLinkState.Working) {
             end(now, sign.from() + " answers");
         }
         if (!unheard.isEmpty()) {
-            // An answer to what was asked too early: whoever gave it was busy with that when he should have been asked.
-            inquiry.ask();
+            // The answer was to a check from before the silence, which kept that host from being asked anew, so it is
+            // asked now.
+            reachability.ask();
         }
     }
 
     /** Forgets backends that are no longer listed. */
     void retain(Set<BackendId> listed, Instant now) {
         if (unheard.retainAll(listed) && unheard.isEmpty()) {
-            uplink = new LocalLinkState.Working();
+            link = new LocalLinkState.Working();
             end(now, "the registry lists none of the silent backends any more");
         }
     }
 
-    /** Stops watching. */
+    /** Turns the isolation guard off, and ends any isolation. */
     void off(Instant now) {
         unheard.clear();
-        uplink = new LocalLinkState.Working();
+        link = new LocalLinkState.Working();
         end(now, "the guard was turned off");
     }
 
     private void end(Instant now, String why) {
         Optional<Isolation> ended = isolation;
         isolation = Optional.empty();
-        ended.ifPresent(cut -> inquiry.ended(
+        ended.ifPresent(cut -> reachability.ended(
                 cut, why + ", after " + Duration.between(cut.since(), now).toSeconds() + " s"));
     }
 
     private String reason(Collection<String> hosts) {
-        List<String> witnesses = inquiry.witnesses();
+        List<String> witnesses = reachability.witnesses();
         if (hosts.size() == 1 && witnesses.isEmpty()) {
             return hosts.iterator().next()
                     + " does not answer, and there is nobody else to ask: it may be dead, or this node"

@@ -4,21 +4,21 @@ import java.time.Duration;
 import org.bolabaden.outrider.probe.ProbeResult;
 
 /**
- * How fast a backend answers its checks: an exponentially weighted moving average over those that passed, each an eighth
- * of the new value (the gain of TCP's smoothed round-trip time, RFC 6298). A sample counts as at most four times and at
- * least a quarter of the average, so that one that a pause of either machine made a hundred times as long moves it by
- * three eighths and not by twelve times.
+ * How fast a backend answers its checks: an exponentially weighted moving average over those that passed, each an
+ * eighth of the new value (the gain of TCP's smoothed round-trip time, RFC 6298). A sample counts as at most four times
+ * and at least a quarter of the average, so that a sample that a pause of either machine made a hundred times as long
+ * moves the average by three eighths and not by twelve times.
  *
  * @param nanos the average; 0: no sample yet
  * @param samples how many it is made of, counted up to {@value #ENOUGH}
  */
 public record Latency(double nanos, int samples) {
-    /** Nothing measured yet. */
+    /** The latency before any check has passed. */
     public static final Latency UNKNOWN = new Latency(0, 0);
 
     private static final double GAIN = 0.125;
     private static final double BOUND = 4;
-    // Half of what the first sample was wrong by is still in the average then (0.875^5).
+    // The average is trusted after five samples, when half of the first sample's error is still in it (0.875^5).
     private static final int ENOUGH = 5;
 
     public Latency {
@@ -27,7 +27,7 @@ public record Latency(double nanos, int samples) {
         }
     }
 
-    /** The average after one more check; one that failed says nothing of the kind. */
+    /** Returns the average after one more check. A failed check does not count. */
     public Latency after(ProbeResult result) {
         long sample = sample(result.timings());
         if (!result.passed() || sample <= 0) {
@@ -40,17 +40,16 @@ public record Latency(double nanos, int samples) {
         return new Latency(nanos + GAIN * (bounded - nanos), Math.min(samples + 1, ENOUGH));
     }
 
-    /** The answer's first byte, or where nothing is asked, the connection: what the network and the backend take. */
+    /** Returns the time to the answer's first byte, or the connect time for a check that sends no request. */
     private static long sample(ProbeResult.Timings timings) {
         return timings.firstByte() > 0 ? timings.firstByte() : timings.connect();
     }
 
-    /** Whether it is made of enough samples to go by. */
+    /** Returns true if the average has enough samples to be relied on. */
     public boolean settled() {
         return samples >= ENOUGH;
     }
 
-    /** The average. */
     public Duration average() {
         return Duration.ofNanos(Math.round(nanos));
     }

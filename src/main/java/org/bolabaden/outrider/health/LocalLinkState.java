@@ -4,37 +4,37 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * What is thought of this node's own connection to the others: every state is a type.
+ * The presumed state of this node's link to the other hosts; every state is a type.
  *
  * <pre>
  *              a silent failure            a backend is suspected, and 1 s without an answer
  *  Working ─────────────────────► Asking ──────────────────────────────────────────────────► Isolated
  *     ▲                              │                                                           │
- *     └──────────────────────────────┴───────────────── anybody answers ─────────────────────────┘
+ *     └──────────────────────────────┴───────────────── a host answered ─────────────────────────┘
  * </pre>
  */
 sealed interface LocalLinkState {
-    /** Twice the time-out of a witness: who is alive has answered by then. */
+    /** Twice a witness's timeout: every host that is alive has answered by then. */
     Duration PATIENCE = Duration.ofSeconds(1);
 
-    /** Nothing speaks against it. */
+    /** Nothing suggests that this node's link is broken. */
     record Working() implements LocalLinkState {}
 
     /**
-     * Somebody is silent, and others are being asked.
+     * A backend is silent, and other hosts are being asked.
      *
-     * @param since nobody was heard after that
+     * @param since no host has answered since this time
      */
     record Asking(Instant since) implements LocalLinkState {}
 
     /**
-     * Nobody answers.
+     * No other host answers.
      *
-     * @param since nobody was heard after that
+     * @param since no host has answered since this time
      */
     record Isolated(Instant since) implements LocalLinkState {}
 
-    /** The state after another host did not say a word. */
+    /** Returns the state after a check of another host got no answer. */
     default LocalLinkState silent(Instant now, boolean suspected) {
         return switch (this) {
             case Working _ -> new Asking(now);
@@ -43,7 +43,7 @@ sealed interface LocalLinkState {
         };
     }
 
-    /** The state after another host was heard; who was asked before the silence proves nothing. */
+    /** Returns the state after another host answered. An answer to a check from before the silence proves nothing. */
     default LocalLinkState heard(ReachabilityEvidence sign) {
         return switch (this) {
             case Asking(Instant since) when sign.asked().isBefore(since) -> this;

@@ -6,19 +6,19 @@ import java.util.Optional;
 import org.bolabaden.outrider.probe.ProbeResult;
 
 /**
- * A sign that the network works: another host answered a check, in whatever way. What was sent at {@code asked} was
+ * Evidence that the network works: another host answered a check in some way. A packet sent at {@code asked} was
  * answered by {@code heard}, so the network worked at some time in between.
  *
- * @param from who answered, for people
+ * @param from the host that answered, for messages
  * @param asked when the check started
- * @param heard when the first of the answer came: the connection, or the refusal
+ * @param heard when the first answer came: the connection, or the refusal
  */
 public record ReachabilityEvidence(String from, Instant asked, Instant heard) {
-    // Linux sends the first SYN again after that; what is answered sooner was answered at the first attempt.
+    // Linux resends the first SYN after this time, so an earlier answer was to the first attempt.
     private static final Duration RESENT = Duration.ofSeconds(1);
 
     /**
-     * The sign that a check of another host gave; empty: it was silent.
+     * Returns the evidence from a check of another host, or empty if the host was silent.
      *
      * @param finished when the check ended
      */
@@ -32,14 +32,14 @@ public record ReachabilityEvidence(String from, Instant asked, Instant heard) {
     }
 
     /**
-     * When the network is known to have worked: as the question was sent, or when that was lost and sent again, as the
-     * answer came.
+     * Returns when the network is known to have worked: when the check started or, if its SYN had to be resent, when
+     * the answer came.
      */
     Instant worked() {
         return Duration.between(asked, heard).compareTo(RESENT) < 0 ? asked : heard;
     }
 
-    /** Whether the check failed without a word from the other host, as far as we know. */
+    /** Returns true if the check failed without any answer from the other host, as far as we know. */
     static boolean silent(ProbeResult result) {
         return !result.passed() && !result.answered();
     }

@@ -5,36 +5,34 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A row of checks of one backend on another host that failed without a word, and whether anybody else was heard
- * meanwhile. The isolation guard's rule: such a row takes the backend down only when the network is known to have worked
- * after the first of them ended, and before the last of them began. Otherwise one cut of this node's own link explains
- * all of it.
+ * A streak of unanswered checks of one remote backend, and whether any other host answered meanwhile. The isolation
+ * guard lets such a streak take the backend down only if the network is known to have worked after the first check
+ * ended and before the last one began. Otherwise one cut of this node's own link explains it all.
  *
- * <p>With nobody else heard at all, the backend is suspected, and everything stays as it is. When somebody is heard
- * later, one of two things was the case. He was asked at once, because of the first failure: so the network worked all
- * along, and the row counts. He was asked long after: the network came back, what failed before says nothing, and the count
- * begins anew.
+ * <p>While no other host answers, the backend is suspected and its verdict stays. If a host answers a check made right
+ * after the first failure, the network worked all along, and the streak counts. If a host only answers a much later
+ * check, the network has come back, the earlier failures prove nothing, and the count starts again.
  *
- * @param since when the first of them ended
- * @param worked when the network is first known to have worked after that; empty: nobody was heard yet
- * @param before the verdict when it began
+ * @param since when the first unanswered check ended
+ * @param worked when the network is first known to have worked after that; empty if no host has answered yet
+ * @param before the verdict when the streak began
  */
 record TimeoutStreak(Instant since, Optional<Instant> worked, Verdict before) {
     /**
-     * Who is asked because of a failure is asked within this time: questions are put together for 50 ms, and a check of his
-     * that was under way has to end first. With the default fall of 3 it never matters, because the last check begins
-     * later than that. With less, a cut that ends within this time after a backend's first failure passes for a death, and
-     * is forgiven after {@code rise} checks.
+     * Other hosts are asked within this time after a failure: requests are batched for 50 ms, and a running check of
+     * the host has to end first. With the default fall of 3 it never matters, because the last check begins later. With
+     * a lower fall, a cut that ends within this time after a backend's first failure is taken for its death, and is
+     * forgiven after {@code rise} checks.
      */
     static final Duration PROMPT = Duration.ofMillis(250);
 
-    /** What is to be made of the row. */
+    /** Says whether a streak of unanswered checks counts against the backend. */
     enum Weight {
         /** The network worked: the backend is to blame. */
         COUNTS,
-        /** Nobody was heard. */
+        /** No other host has answered yet. */
         UNKNOWN,
-        /** The network was away, and came back. */
+        /** The network was down and came back, so the streak proves nothing. */
         WORTHLESS
     }
 
@@ -42,7 +40,7 @@ record TimeoutStreak(Instant since, Optional<Instant> worked, Verdict before) {
         return new TimeoutStreak(ended, Optional.empty(), before);
     }
 
-    /** The row with a sign taken in; one that was asked for before the first failure had ended proves nothing. */
+    /** Adds evidence that the network works. A check that began before the first failure had ended proves nothing. */
     TimeoutStreak with(ReachabilityEvidence sign) {
         return worked.isPresent() || sign.asked().isBefore(since)
                 ? this
@@ -50,9 +48,9 @@ record TimeoutStreak(Instant since, Optional<Instant> worked, Verdict before) {
     }
 
     /**
-     * What it weighs.
+     * Returns whether the streak counts against the backend.
      *
-     * @param lastBegan when the last check of the row started
+     * @param lastBegan when the streak's last check started
      */
     Weight weight(Instant lastBegan) {
         if (worked.isEmpty()) {

@@ -7,15 +7,14 @@ import org.bolabaden.outrider.observe.Worded;
 import org.bolabaden.outrider.probe.FailureReason;
 
 /**
- * What we hold of a backend.
+ * This node's judgement of a backend's health.
  *
- * @param status the judgement
  * @param since since when it has that status
- * @param reason why, in one line for people: the rule and its evidence
- * @param address where it is reached: where its checks last went to, or where HAProxy sends its sessions while it is only
- *     adopted; empty: never resolved
- * @param rule which rule made it
- * @param evidence what the rule went by
+ * @param reason the rule and its evidence, in one line for operators
+ * @param address the address of its last checks, or HAProxy's address for it while it is only adopted; empty if its
+ *     name never resolved
+ * @param rule the rule that decided
+ * @param evidence the evidence that the rule used
  */
 public record Verdict(
         Status status,
@@ -24,52 +23,53 @@ public record Verdict(
         Optional<InetAddress> address,
         DecidingRule rule,
         Evidence evidence) {
-    /** One that was not made here: an assumption, or somebody else's word. */
+    /** Creates a verdict that was not made on this node: an assumption, or another node's report. */
     public Verdict(Status status, Instant since, String reason, Optional<InetAddress> address) {
         this(status, since, reason, address, DecidingRule.TOLD, Evidence.NONE);
     }
 
-    /** The judgements there are. */
+    /** The possible judgements of a backend. */
     public enum Status implements Worded {
-        /** No check has finished yet, and nothing tells that it served before: it gets no traffic. */
+        /** No check has finished yet, and the backend is not known to have served before, so it gets no traffic. */
         UNVERIFIED,
-        /** It may serve. */
+        /** The backend may serve. */
         UP,
-        /** Its checks pass, but it came and went too often to be trusted yet: it serves only where nobody else is up. */
+        /** The backend's checks pass, but it flapped too often to be trusted yet. It serves only if no other is up. */
         HELD,
-        /** Its node has no container of it now, or it is the primary in a read pool. That is no fault: it is not missed. */
+        /** The backend's node has no container for it now, or it is the primary in a read pool. That is not a fault. */
         ABSENT,
-        /** It must not serve. */
+        /** The backend must not serve. */
         DOWN
     }
 
-    /** Whether it may serve. */
     public boolean up() {
         return status == Status.UP;
     }
 
-    /** Whether it is up only because it served before: no check of ours has passed yet. */
+    /** Returns true if the backend is up only because it served before, and none of our checks has passed yet. */
     public boolean adopted() {
         return rule == DecidingRule.ADOPTED || (rule == DecidingRule.NEVER_PASSED && up());
     }
 
-    /** Whether it is down by a check that has never passed: it may ask the wrong question, or ask in the wrong place. */
+    /** Returns true if the backend is down by a check that has never passed, and so may be configured wrongly. */
     public boolean doubtful() {
         return rule == DecidingRule.NEVER_PASSED && status == Status.DOWN;
     }
 
-    /** Whether it is down because its name leads to what the registry may not use on this node. */
+    /**
+     * Returns true if the backend is down because its name resolves to an address that the registry may not use here.
+     */
     public boolean isForbidden() {
         return status == Status.DOWN
                 && evidence.lastFailure().filter(FailureReason::isForbidden).isPresent();
     }
 
-    /** Whether its checks pass: it is up, or only held. */
+    /** Returns true if the backend's checks pass: it is up, or only held. */
     public boolean alive() {
         return status == Status.UP || status == Status.HELD;
     }
 
-    /** The same, at that address. */
+    /** Returns this verdict with another address. */
     Verdict at(Optional<InetAddress> where) {
         return where.equals(address) ? this : new Verdict(status, since, reason, where, rule, evidence);
     }

@@ -3,10 +3,9 @@ package org.bolabaden.outrider.health;
 import org.bolabaden.outrider.registry.Backend;
 
 /**
- * A backend's verdict changed, or its address did.
+ * A change of a backend's verdict or address.
  *
- * @param backend which
- * @param before what was held of it
- * @param after what is held now
+ * @param before the previous verdict
+ * @param after the new verdict
  */
 public record VerdictChange(Backend backend, Verdict before, Verdict after) {}

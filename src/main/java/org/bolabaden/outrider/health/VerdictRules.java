@@ -11,21 +11,20 @@ import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.HealthRules.FlapDamping;
 
 /**
- * The verdict that follows from one step of the fall/rise machine: which rule makes it, by what evidence, and both in
- * words. While nothing changes that matters, the verdict before stays as it is, the very same value.
+ * Derives the verdict from one step of the fall/rise machine, with the deciding rule, the evidence and the reason in
+ * words. While nothing changes that matters, the very same verdict object is kept.
  *
- * @param before what was known
- * @param next where the machine went
- * @param flap the penalty after that
- * @param result of the check that made it go there
- * @param rules what it was judged by
+ * @param before the backend's health before the check
+ * @param next the machine's new state
+ * @param flap the flap penalty after the step
+ * @param result the result of the check that caused the step
+ * @param rules the rules by which it was judged
  */
 record VerdictRules(BackendHealth before, State next, FlapPenalty flap, ProbeResult result, BackendHealth.Rules rules) {
     private static final String FORBIDDEN =
             "its name leads to this node's own loopback, which the registry may not use here:"
                     + " give the node an address in nodes:, or see registry_may in watcher.yaml";
 
-    /** The verdict. */
     Verdict at(Instant now) {
         Verdict was = before.verdict();
         boolean suspected = next instanceof State.Suspected;

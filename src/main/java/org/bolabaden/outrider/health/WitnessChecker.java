@@ -21,15 +21,15 @@ import org.bolabaden.outrider.registry.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The isolation guard's eyes: it knows what this machine's own network is, and has the engine ask witnesses and other
- * backends. A thread of its own looks at the interfaces and routes every {@link #LOOK}, and asks at most once in {@link
- * #TOGETHER}, however often it is asked to.
+ * Asks witnesses and other backends for the isolation guard, and knows this machine's own addresses. Its thread reads
+ * the interfaces and routes every {@link #LOOK}, and asks at most once in {@link #TOGETHER}, however often it is told
+ * to.
  */
 public final class WitnessChecker implements ReachabilityCheck, Stage {
     private static final Duration LOOK = Duration.ofSeconds(10);
-    // A wait of LOOK, and a question or a look that takes milliseconds.
+    // A turn is a wait of LOOK, and then work that takes milliseconds.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
-    // Silence.PROMPT counts on it.
+    // Requests to ask other hosts are batched for this time. TimeoutStreak.PROMPT relies on it.
     private static final Duration TOGETHER = Duration.ofMillis(50);
 
     private final EventSink events;
@@ -54,7 +54,7 @@ public final class WitnessChecker implements ReachabilityCheck, Stage {
                 bug -> events.emit(Event.error("isolation_fault").reason(bug.toString())));
     }
 
-    /** To be called before the start. */
+    /** Wires the checker to the health tracker and the probe engine. Call this before it starts. */
     public void connect(HealthTracker board, ProbeEngine engine) {
         asked = new Asked(board, engine);
     }
@@ -98,7 +98,7 @@ public final class WitnessChecker implements ReachabilityCheck, Stage {
             return;
         }
         with.board().others().forEach(with.engine()::probeSoon);
-        // An answer that fails otherwise is none: the engine closes, or too many questions are open.
+        // A future that fails counts as no answer: the engine is closing, or too many checks are waiting.
         endpoints()
                 .forEach(witness -> with.engine()
                         .probeOnce(Witnesses.asked(witness))

@@ -22,20 +22,21 @@ import org.bolabaden.outrider.registry.UpstreamTls;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * Whom the isolation guard asks beside the other backends: those that the settings name, the sidecars of the other
- * nodes, and the default gateways. A connection is tried; whatever comes back, a refusal too, is an answer.
+ * The hosts that the isolation guard asks beside the other backends: those in the settings, the other nodes' Outriders,
+ * and the default gateways. It tries to connect, and counts even a refusal as an answer.
  */
 public final class Witnesses {
     static final int MOST = 24;
 
-    // Any port will do where the gateway refuses what it does not serve; where it drops that, these are the likeliest.
+    // Any port will do if the gateway refuses closed ports; if it drops such packets, these are the likeliest to be
+    // open.
     private static final List<Integer> GATEWAY_PORTS = List.of(53, 80);
     private static final Check ASKED = new Check.Tcp(new Check.Schedule(Duration.ofSeconds(1), Duration.ofMillis(500)));
     private static final ServiceName SERVICE = new ServiceName("outrider.witness");
 
     private Witnesses() {}
 
-    /** All of them, the configured ones first, at most {@value #MOST}. */
+    /** Returns up to {@value #MOST} witnesses, the configured ones first. */
     public static List<Endpoint> of(NodeSettings settings, Registry registry, List<InetAddress> gateways) {
         Set<Endpoint> all = new LinkedHashSet<>(settings.healthChecks()
                 .judgement()
@@ -61,7 +62,7 @@ public final class Witnesses {
         return Optional.of(new Endpoint(host.startsWith("[") ? host.substring(1, host.length() - 1) : host, port));
     }
 
-    /** The witness as the engine can ask it: a backend of no service of the registry. */
+    /** Wraps a witness as a backend outside the registry, so that the probe engine can check it. */
     public static Backend asked(Endpoint witness) {
         return new Backend(
                 new BackendId(SERVICE, witness),

@@ -1,6 +1,6 @@
 /**
- * The third stage: judging. In come results of checks; out go verdicts, one a backend, each with its reason and since
- * when it holds. The state machine is pure: no clock, no I/O.
+ * The third stage: judging. In come the results of checks. Out goes one verdict for each backend, with its reason and
+ * since when it holds. The state machine is pure: no clock, no I/O.
  */
 @NullMarked
 package org.bolabaden.outrider.health;
