@@ -17,10 +17,10 @@ final class ActiveMaintenance {
     private ActiveMaintenance() {}
 
     /**
-     * One that is open.
+     * A maintenance window that is open.
      *
      * @param until when it closes
-     * @param reason what for
+     * @param reason what it is for
      */
     record Open(Instant until, Optional<String> reason) {
         @Override
@@ -35,17 +35,17 @@ final class ActiveMaintenance {
         return node == null ? List.of() : node.maintenance();
     }
 
-    /** The one that closes last of those that are open; empty: none is. */
+    /** Returns the open window that closes last, or empty if none is open. */
     static Optional<Open> open(Stream<MaintenanceWindow> windows, Instant now) {
         return windows.flatMap(window -> window.at(now).stream().map(span -> new Open(span.until(), window.reason())))
                 .max(Comparator.comparing(Open::until));
     }
 
-    /** The one that wants the backend to take no new sessions now; empty: none does. */
+    /** Returns the open window that drains the backend now, if there is one. */
     static Optional<Open> draining(Registry registry, Backend backend, List<MaintenanceWindow> ofService, Instant now) {
         List<MaintenanceWindow> ofNode = ofNode(registry, backend);
         if (ofService.isEmpty() && ofNode.isEmpty()) {
-            // Asked for every backend in every plan, and nearly always so.
+            // This shortcut is nearly always taken, and matters because each plan asks about every backend.
             return Optional.empty();
         }
         return open(

@@ -7,20 +7,19 @@ import org.bolabaden.outrider.health.Latency;
 import org.bolabaden.outrider.health.Verdict;
 
 /**
- * What is held of one backend when a plan is made.
+ * What is known of one backend when a plan is made.
  *
  * @param verdict whether it may serve
  * @param latency how fast it answers
- * @param recovered when it came back after having been down; empty: it did not
- * @param answer the HTTP status of its last check; 0: none
+ * @param recovered when it came back after being down; empty if it did not
+ * @param answer the HTTP status of its last check; 0 if there was none
  */
 public record BackendSnapshot(Verdict verdict, Latency latency, Optional<Instant> recovered, int answer) {
-    /** All that its checks told. */
     public static BackendSnapshot of(BackendHealth health) {
         return new BackendSnapshot(health.verdict(), health.latency(), health.recovered(), health.answer());
     }
 
-    /** A verdict, and nothing else known. */
+    /** Returns the snapshot of a backend of which only the verdict is known. */
     public static BackendSnapshot of(Verdict verdict) {
         return new BackendSnapshot(verdict, Latency.UNKNOWN, Optional.empty(), 0);
     }

@@ -15,13 +15,13 @@ import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.registry.Registry;
 
 /**
- * The reports of a backend's going down that were muted. Once nothing mutes them any more, a backend gets the time of
- * one check to come back; who is still down then is reported after all, once.
+ * The {@code backend_down} events that were muted. When the muting ends, a backend gets the time of one check to come
+ * back. If it is still down then, it is reported once.
  *
- * @param owed the backends; with when the report is due, or empty while it is still muted
+ * @param owed the backends, each with the time at which its event is due, or empty while it is still muted
  */
 public record DeferredEvents(Map<BackendId, Optional<Instant>> owed) {
-    /** Nothing is owed. */
+    /** The state without any deferred event. */
     public static final DeferredEvents NONE = new DeferredEvents(Map.of());
 
     public DeferredEvents {
@@ -29,22 +29,22 @@ public record DeferredEvents(Map<BackendId, Optional<Instant>> owed) {
     }
 
     /**
-     * What is left after a look.
+     * The result of looking for due events.
      *
-     * @param left what is still owed
-     * @param due what is to be reported now
-     * @param again when to look next; empty: when something changes
+     * @param left the events that are still deferred
+     * @param due the backends to report now
+     * @param again when to look next; empty if only after a change
      */
     public record Settled(DeferredEvents left, List<Backend> due, Optional<Instant> again) {}
 
-    /** The same, and the report of this one too. */
+    /** Returns a copy in which this backend's event is deferred too. */
     public DeferredEvents defer(BackendId backend) {
         Map<BackendId, Optional<Instant>> more = new HashMap<>(owed);
         more.put(backend, Optional.empty());
         return new DeferredEvents(more);
     }
 
-    /** The same without this one: it was reported as it is now. */
+    /** Returns a copy without this backend, whose present state has been reported. */
     public DeferredEvents clear(BackendId backend) {
         if (!owed.containsKey(backend)) {
             return this;
@@ -55,17 +55,17 @@ public record DeferredEvents(Map<BackendId, Optional<Instant>> owed) {
     }
 
     /**
-     * Looks what is due.
+     * Finds the deferred events that are due.
      *
-     * @param down whether a backend is judged unfit to serve
+     * @param down tells whether a backend is judged unfit to serve
      */
-    public Settled settle(Registry registry, Predicate<BackendId> down, EventSilences mutes, Instant now) {
+    public Settled settle(Registry registry, Predicate<BackendId> down, EventSilences silences, Instant now) {
         Map<BackendId, Optional<Instant>> left = new HashMap<>();
         List<Backend> due = new ArrayList<>();
         owed.forEach((id, known) -> find(registry, id)
                 .filter(backend -> down.test(id))
                 .ifPresent(backend -> {
-                    if (mutes.reason(backend).isPresent()) {
+                    if (silences.reason(backend).isPresent()) {
                         left.put(id, Optional.empty());
                         return;
                     }

@@ -12,38 +12,39 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Service;
 
 /**
- * Who of a service is away on purpose: drained by an operator, or in a window with {@code mode: drain}. Pure.
+ * Decides which backends of a service are out on purpose: drained by an operator, or in a maintenance window with
+ * {@code mode: drain}. Pure.
  *
- * <p>Neither takes the last. Whom a window wants away stays while nobody is up whom nothing wants away; whom a drain wants
- * away stays while nobody is up who is not drained, be he in a window. So a window that opens while its neighbour is
- * drained gives way, and not the operator. Only a drain that is forced holds whatever becomes of the others.
+ * <p>Neither takes out the last backend. A backend in a window keeps serving unless another is up that is neither
+ * drained nor in a window. A drained backend keeps serving unless an undrained one is up, even if that is in a window.
+ * So a window gives way to an operator's drain. Only a forced drain holds whatever happens to the other backends.
  *
- * @param wishes who is wished away
- * @param drained who is away because of a drain
- * @param inWindow who is away because of a window
+ * @param wishes the drains and windows that ask for a backend to be out
+ * @param drained the backends that are out because of a drain
+ * @param inWindow the backends that are out because of a window
  */
 record DrainedBackends(Wishes wishes, Set<BackendId> drained, Set<BackendId> inWindow) {
-    /** Who is wished away, whether it can be granted or not. */
+    /** The drains and windows that ask for backends to be out, whether or not that can be granted. */
     record Wishes(Map<BackendId, Drain> drains, Map<BackendId, ActiveMaintenance.Open> windows) {
-        static Wishes of(Service service, PlanInput circumstances) {
+        static Wishes of(Service service, PlanInput input) {
             Map<BackendId, Drain> drains = new HashMap<>();
             Map<BackendId, ActiveMaintenance.Open> windows = new HashMap<>();
             for (Backend backend : service.backends()) {
-                circumstances.drain(service, backend).ifPresent(drain -> drains.put(backend.id(), drain));
+                input.drain(service, backend).ifPresent(drain -> drains.put(backend.id(), drain));
                 ActiveMaintenance.draining(
-                                circumstances.registry(), backend, service.maintenance(), circumstances.now())
+                                input.registry(), backend, service.maintenance(), input.now())
                         .ifPresent(open -> windows.put(backend.id(), open));
             }
             return new Wishes(drains, windows);
         }
 
-        /** Whether it is away in any case. */
+        /** Returns true if a forced drain covers the backend. */
         boolean forced(Backend backend) {
             Drain drain = drains.get(backend.id());
             return drain != null && drain.forced();
         }
 
-        /** What comes of them, when these could serve. */
+        /** Decides which backends are really taken out, given those that are able to serve. */
         DrainedBackends granted(Service service, Predicate<Backend> able) {
             boolean undrainedServe = service.backends().stream()
                     .anyMatch(backend -> able.test(backend) && !drains.containsKey(backend.id()));
@@ -61,7 +62,7 @@ record DrainedBackends(Wishes wishes, Set<BackendId> drained, Set<BackendId> inW
         }
     }
 
-    /** Whether it takes no new sessions on purpose. */
+    /** Returns true if a drain or window keeps new sessions from the backend. */
     boolean isAway(Backend backend) {
         return isDrained(backend) || inWindow.contains(backend.id());
     }
@@ -70,12 +71,12 @@ record DrainedBackends(Wishes wishes, Set<BackendId> drained, Set<BackendId> inW
         return drained.contains(backend.id());
     }
 
-    /** Whether an operator has it drained whatever becomes of the others. */
+    /** Returns true if an operator has drained the backend with force, whatever happens to the others. */
     boolean isForced(Backend backend) {
         return wishes.forced(backend);
     }
 
-    /** Why it is wished away, in words; empty: it is not. */
+    /** Describes the drain or window that asks for the backend to be out; empty if there is none. */
     Optional<String> wished(Backend backend) {
         return Optional.ofNullable(wishes.drains.get(backend.id()))
                 .map(Drain::toString)

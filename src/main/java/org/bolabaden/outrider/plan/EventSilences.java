@@ -16,21 +16,20 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * Whose events are muted, and why: a service's while one that it depends on has no backend that is up, and everybody's in
- * their maintenance windows and while they are drained. How traffic is judged has nothing to do with it.
+ * Says which events are muted, and why. A service's events are muted while a service that it depends on has no backend
+ * up. Any events are muted during maintenance windows and drains. Muting has no effect on traffic.
  *
- * @param registry what there is
- * @param drains what is drained now
- * @param up whether a backend serves or could: up, or held
- * @param now when it is looked at
+ * @param drains the drains in force
+ * @param up tells whether a backend serves or could: it is up, or held
+ * @param now the time to judge by
  */
 public record EventSilences(Registry registry, Drains drains, Predicate<BackendId> up, Instant now) {
-    /** Those alone that an operator wanted: drains and maintenance windows. */
+    /** Returns only the silences that an operator planned: drains and maintenance windows. */
     public static EventSilences planned(Registry registry, Drains drains, Instant now) {
         return new EventSilences(registry, drains, any -> true, now);
     }
 
-    /** Why the events of all its backends are muted; empty: they are not. */
+    /** Returns why the events of all the service's backends are muted; empty if they are not. */
     public Optional<String> reason(Service service) {
         return service.dependsOn().stream()
                 .filter(this::down)
@@ -45,13 +44,15 @@ public record EventSilences(Registry registry, Drains drains, Predicate<BackendI
                 .flatMap(service -> reason(service).or(() -> own(service, backend)));
     }
 
-    /** Why the backend's events are muted that are not muted for all of its service; empty: they are not. */
+    /**
+     * Returns why this backend's events are muted by its node's window or a drain, leaving its service's reasons aside.
+     */
     Optional<String> own(Service service, Backend backend) {
         return maintenance(ActiveMaintenance.ofNode(registry, backend))
                 .or(() -> drains.covering(service, backend).map(Drain::toString));
     }
 
-    /** Why trouble with the node as a whole is expected; empty: it is not. */
+    /** Returns why trouble with the whole node is expected, a drain or maintenance; empty if it is not. */
     public Optional<String> reason(NodeName node) {
         return drains.of(new DrainTarget.OfNode(node))
                 .map(Drain::toString)

@@ -24,53 +24,53 @@ public final class HealthEventReporter implements Stage {
     private final EventSink events;
     private final Supplier<Registry> registry;
     private final Supplier<Drains> drains;
-    private final HealthTracker board;
+    private final HealthTracker health;
     private final InstantSource clock;
-    private final HealthEvents told = new HealthEvents();
-    private DeferredEvents arrears = DeferredEvents.NONE;
+    private final HealthEvents healthEvents = new HealthEvents();
+    private DeferredEvents deferred = DeferredEvents.NONE;
 
     public HealthEventReporter(
             EventSink events,
             Supplier<Registry> registry,
             Supplier<Drains> drains,
-            HealthTracker board,
+            HealthTracker health,
             InstantSource clock) {
         this.events = events;
         this.registry = registry;
         this.drains = drains;
-        this.board = board;
+        this.health = health;
         this.clock = clock;
     }
 
-    /** A verdict changed. Any thread. */
+    /** Reports a change of a backend's verdict. Any thread may call it. */
     public void changed(VerdictChange change) {
-        told.of(change).ifPresent(event -> changed(change.backend(), event));
+        healthEvents.of(change).ifPresent(event -> changed(change.backend(), event));
     }
 
     @Override
     public void configure(Configuration running) {
-        told.retain(running.registry().backends().stream().map(Backend::id).collect(Collectors.toSet()));
+        healthEvents.retain(running.registry().backends().stream().map(Backend::id).collect(Collectors.toSet()));
     }
 
-    /** Reports a change of that backend's verdict. Any thread. */
+    /** Emits the backend's event, and defers it if the backend is down while muted. Any thread may call it. */
     public synchronized void changed(Backend backend, Event event) {
-        Optional<String> muted = mutes(clock.instant()).reason(backend);
+        Optional<String> muted = silences(clock.instant()).reason(backend);
         boolean owed = muted.isPresent() && is(backend.id(), Verdict.Status.DOWN);
-        arrears = owed ? arrears.defer(backend.id()) : arrears.clear(backend.id());
+        deferred = owed ? deferred.defer(backend.id()) : deferred.clear(backend.id());
         events.emit(muted.map(event::muted).orElse(event));
     }
 
     /**
-     * Reports who is still down although nothing mutes him any more.
+     * Reports the backends that are still down although they are no longer muted.
      *
-     * @return when to look again; empty: when something changes
+     * @return when to look again; empty if only after a change
      */
     public synchronized Optional<Instant> settle(Instant now) {
         DeferredEvents.Settled settled =
-                arrears.settle(registry.get(), id -> is(id, Verdict.Status.DOWN), mutes(now), now);
-        arrears = settled.left();
+                deferred.settle(registry.get(), id -> is(id, Verdict.Status.DOWN), silences(now), now);
+        deferred = settled.left();
         settled.due()
-                .forEach(backend -> board.of(backend.id())
+                .forEach(backend -> health.of(backend.id())
                         .map(BackendHealth::verdict)
                         .ifPresent(verdict -> events.emit(overdue(backend, verdict))));
         return settled.again();
@@ -99,11 +99,11 @@ public final class HealthEventReporter implements Stage {
         });
     }
 
-    private EventSilences mutes(Instant now) {
+    private EventSilences silences(Instant now) {
         return new EventSilences(
                 registry.get(),
                 drains.get(),
-                id -> board.of(id)
+                id -> health.of(id)
                         .map(BackendHealth::verdict)
                         .filter(Verdict::alive)
                         .isPresent(),
@@ -111,7 +111,7 @@ public final class HealthEventReporter implements Stage {
     }
 
     private boolean is(BackendId backend, Verdict.Status status) {
-        return board.of(backend)
+        return health.of(backend)
                 .filter(known -> known.verdict().status() == status)
                 .isPresent();
     }

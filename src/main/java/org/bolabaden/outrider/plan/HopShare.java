@@ -6,10 +6,11 @@ import org.bolabaden.outrider.registry.RouteLeg;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * What a node's server shall be in a pool of the PROXY hop. Pure.
+ * The planned weight of a node's server in a pool of the PROXY hop. Pure.
  *
- * <p>A server that shall get no requests is drained, never put into maintenance. Its node passes on what it cannot serve, and a container
- * that is stopping finishes its requests, as on one host. HAProxy's own check ends the sessions of a node that has gone silent.
+ * <p>A server that shall get no requests is drained, never put into maintenance. Its node passes on what it cannot
+ * serve, and a container that is stopping finishes its requests, as on one host. HAProxy's own check ends the sessions
+ * of a node that has gone silent.
  *
  * @param weight its share; zero: it is drained
  * @param caveats those of the owner's plan; none for a node that is no owner

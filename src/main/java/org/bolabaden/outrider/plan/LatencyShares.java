@@ -9,19 +9,19 @@ import org.bolabaden.outrider.plan.PlanCarryOver.Applied;
 import org.bolabaden.outrider.registry.Percent;
 
 /**
- * How much of its weight a backend keeps that answers slower than its pool: {@code median / average}, so that one that
- * takes twice as long gets half, never below the floor and never above all of it. A backend that is faster than the median
- * gets nothing more: checks are cheap requests, and who answers them fastest need not be the strongest.
+ * Lowers the weight of a backend that answers more slowly than its pool. It keeps the share {@code median / average},
+ * so twice the latency gives half the weight, but never less than the floor. A faster backend gets no more than its
+ * full weight: checks are cheap requests, and the fastest to answer them need not be the strongest.
  *
- * <p>Three things keep it quiet. The dead band: whoever is slower by less than a millisecond, or by less than a fifth, is as
- * fast as the others; once a share is applied, half of either lets go of it, so that the edge of the band is no place to
- * chatter. The hysteresis: a share changes when it would by at least {@value #LEAST_CHANGE} points. The pace: at most
+ * <p>Three things keep the weights steady. The dead band: a backend that is slower by less than a millisecond, or by
+ * less than a fifth, counts as equally fast; once a share is applied, the band is halved, so that its edge causes no
+ * chatter. The hysteresis: a share changes only by at least {@value #LEAST_CHANGE} points. The pace: it changes at most
  * every ten seconds.
  *
- * @param floor the least that is kept
+ * @param floor the smallest share that a backend keeps
  */
 record LatencyShares(Percent floor) {
-    /** From one change of a share to the next. */
+    /** The shortest time between two changes of a backend's share. */
     static final Duration PACE = Duration.ofSeconds(10);
 
     static final int LEAST_CHANGE = 10;
@@ -29,12 +29,12 @@ record LatencyShares(Percent floor) {
     private static final double BAND_SHARE = 0.2;
 
     /**
-     * The share from now on.
+     * Returns the backend's share of its weight from now on.
      *
-     * @param latency the backend's
-     * @param median of its pool, in nanoseconds; greater than 0
-     * @param before what is in force; empty: all of the weight, as ever
-     * @return empty: all of the weight, as ever
+     * @param latency the backend's latency
+     * @param median the pool's median latency in nanoseconds; greater than 0
+     * @param before the share in force; empty if the weight was never lowered
+     * @return empty if the weight was never lowered and stays full
      */
     Optional<Applied> next(Latency latency, double median, Optional<Applied> before, Instant now) {
         Percent present = before.map(Applied::share).orElse(Percent.FULL);
@@ -53,7 +53,7 @@ record LatencyShares(Percent floor) {
         if (nanos - median < BAND_NANOS * band || nanos < median * (1 + BAND_SHARE * band)) {
             return Percent.FULL;
         }
-        // Between that and all of it there is no share: the way back must be a change that counts.
+        // A reduced share stays at least LEAST_CHANGE below 100 %, so that the way back is a change that counts.
         int points = Math.min((int) Math.round(100 * median / nanos), Percent.FULL.points() - LEAST_CHANGE);
         return new Percent(Math.max(points, floor.points()));
     }

@@ -7,12 +7,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The plan that went to the appliers last, and a way to wait for one. Safe for use by several threads. */
+/** Holds the plan that went to the appliers last, and lets callers wait for one. Safe for use by several threads. */
 public final class LatestPlan {
     private final AtomicLong numbers = new AtomicLong();
     private volatile @Nullable PlanUpdate latest;
 
-    /** The number of the next plan; to be drawn before what the plan is made of is looked at. */
+    /** Draws the next plan's number. Call it before reading the plan's inputs. */
     public long begin() {
         return numbers.incrementAndGet();
     }
@@ -22,12 +22,12 @@ public final class LatestPlan {
         return numbers.get();
     }
 
-    /** Empty: there was none yet. */
+    /** Returns the latest plan update, or empty if there was none yet. */
     public Optional<PlanUpdate> get() {
         return Optional.ofNullable(latest);
     }
 
-    /** The plan of it; empty when there was none yet. */
+    /** Returns the latest plan, or {@link Plan#EMPTY} if there was none yet. */
     public Plan plan() {
         return get().map(PlanUpdate::plan).orElse(Plan.EMPTY);
     }
@@ -38,9 +38,9 @@ public final class LatestPlan {
     }
 
     /**
-     * Waits for one that fits.
+     * Waits until the latest plan satisfies the predicate.
      *
-     * @return whether it came within that time
+     * @return true if it did within the given time
      */
     public synchronized boolean await(Predicate<PlanUpdate> fits, Duration within) throws InterruptedException {
         long end = System.nanoTime() + within.toNanos();

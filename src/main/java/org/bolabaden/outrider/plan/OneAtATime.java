@@ -12,16 +12,16 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * Gives all requests of a service whose labels say {@code one-at-a-time} to the first backend that can serve. Every node has the backends
- * in the same order, and does not prefer its own. Pure.
+ * Gives all requests of a service whose labels say {@code one-at-a-time} to the first backend that can serve. Every
+ * node has the backends in the same order, and does not prefer its own. Pure.
  *
- * <p>A backend loses its turn only when it is down, absent or drained. One that is not checked yet, or is held for flapping, keeps it: these
- * states differ from node to node, and would send visitors to two copies.
+ * <p>A backend loses its turn only when it is down, absent or drained. One that is not checked yet, or is held for
+ * flapping, keeps it: these states differ from node to node, and would send visitors to two copies.
  */
 final class OneAtATime {
     private OneAtATime() {}
 
-    /** The servers as they are for any other service. */
+    /** Applies the one-at-a-time rule to servers that were planned as for any other service. */
     static List<ServerPlan> of(Service service, List<ServerPlan> servers) {
         if (service.route()
                 .filter(route -> route.copies() == Copies.ONE_AT_A_TIME && servers.size() > 1)

@@ -10,10 +10,10 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * What visitors' results ask of a plan. Pure.
+ * The changes to a plan that outlier detection asks for, from visitors' results. Pure.
  *
- * <p>An ejected backend is planned like one that is held for flapping. It therefore serves whenever no other backend is up, and no
- * mistake in the detection can take the last backend out.
+ * <p>An ejected backend is planned like one that is held for flapping. It therefore serves whenever no other backend is
+ * up, and no mistake in the detection can take the last backend out.
  *
  * @param ejected why each backend is out
  * @param onTrial why each backend gets only a small share of its pool's requests
@@ -22,7 +22,7 @@ import org.bolabaden.outrider.registry.Weight;
 public record Outliers(Map<BackendId, String> ejected, Map<BackendId, String> onTrial, Set<ServiceName> countedApart) {
     public static final Outliers NONE = new Outliers(Map.of(), Map.of(), Set.of());
 
-    // Beside one twin of weight 100, that is a twelfth of the requests.
+    // The weight of a backend on trial. Beside one twin of weight 100, it gets a twelfth of the requests.
     private static final int TRIAL_WEIGHT = 9;
 
     public Outliers {
@@ -63,7 +63,10 @@ public record Outliers(Map<BackendId, String> ejected, Map<BackendId, String> on
         return new Plan(plan.sequence(), services, plan.forwarding());
     }
 
-    /** The weights are scaled so that the heaviest trusted server has 100, since the user's may be too small to divide. */
+    /**
+     * Gives the backends on trial their small weight. All weights are scaled so that the heaviest trusted server has
+     * 100, since the user's weights may be too small to divide.
+     */
     private ServicePlan weighed(ServicePlan service) {
         int heaviest = service.servers().stream()
                 .filter(server -> server.serving()

@@ -6,19 +6,20 @@ import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.registry.Percent;
 
 /**
- * The panic threshold: when too few of a service's backends are up, it is likelier that the checks are wrong, or that the
- * load of all would kill the few that are left, than that all the others are dead. Envoy's {@code healthy_panic_threshold}.
+ * The panic threshold: when too few of a service's backends are up, it is likelier that the checks are wrong, or that
+ * the load of all would kill the few that are left, than that all the others are dead. Envoy's
+ * {@code healthy_panic_threshold}.
  *
- * <p>A backend that nobody has checked yet is evidence of nothing: it neither starts a panic nor ends one.
+ * <p>A backend that has not been checked yet is evidence of nothing: it neither starts a panic nor ends one.
  *
  * @param threshold the share of backends below which verdicts are not believed
  */
 record PanicThreshold(Percent threshold) {
     /**
-     * Whether these verdicts are not believed, and why.
+     * Returns the reason for a panic, or empty if these verdicts are believed.
      *
-     * @param backends the verdict's status of each backend that should be serving
-     * @param before whether they were not believed by the last plan
+     * @param backends the status of each backend that should be serving
+     * @param before whether the last plan was in panic
      */
     Optional<String> over(Collection<Verdict.Status> backends, boolean before) {
         long up =

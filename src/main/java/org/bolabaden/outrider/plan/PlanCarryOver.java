@@ -8,19 +8,19 @@ import org.bolabaden.outrider.registry.Percent;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * What one plan leaves for the next, so that decisions have inertia.
+ * The state that one plan leaves for the next, so that decisions have inertia.
  *
  * @param latency the share of its weight that each backend was given for its latency
  * @param panic the services whose verdicts are not believed
  * @param drained the backends that took no new sessions because of a drain
- * @param undrained those that had been drained and were given sessions again, and when
+ * @param undrained the backends whose drain has ended, and when
  */
 public record PlanCarryOver(
         Map<BackendId, Applied> latency,
         Set<ServiceName> panic,
         Set<BackendId> drained,
         Map<BackendId, Instant> undrained) {
-    /** Nothing was planned before. */
+    /** The state before the first plan. */
     public static final PlanCarryOver NONE = new PlanCarryOver(Map.of(), Set.of(), Set.of(), Map.of());
 
     public PlanCarryOver {
@@ -31,11 +31,10 @@ public record PlanCarryOver(
     }
 
     /**
-     * A share that is in force.
+     * The share of its weight that a backend currently gets for its latency.
      *
-     * @param share of the weight
-     * @param since when it was last changed
-     * @param evidence what it was made of, for people
+     * @param since when the share last changed
+     * @param evidence the latencies behind it, for operators
      */
     public record Applied(Percent share, Instant since, String evidence) {}
 }

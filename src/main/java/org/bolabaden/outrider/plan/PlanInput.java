@@ -19,14 +19,13 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.sentinel.Primary;
 
 /**
- * All that a plan depends on, as one value: the same circumstances give the same plan.
+ * Everything that a plan depends on, as one value: the same input gives the same plan.
  *
- * @param registry what there is
- * @param rules what pools do beyond up and down
- * @param held what is held of each backend; one that is missing counts as unverified
- * @param primaries who may have the sessions of each service that has one primary; of one that is missing nothing is known
- * @param drains what is drained now, by whomever
- * @param before what the last plan left to remember
+ * @param rules the rules for pools beyond up and down, such as slow start and panic
+ * @param held what is known of each backend; a missing backend counts as unverified
+ * @param primaries the primary of each service that has one; a missing primary counts as unknown
+ * @param drains the drains in force, from all nodes
+ * @param before the state that the last plan left
  * @param now when the plan is made
  */
 public record PlanInput(
@@ -40,17 +39,17 @@ public record PlanInput(
     private static final Primary NOT_ASKED = new Primary.Unknown(Set.of(), "nobody has been asked yet");
 
     public PlanInput {
-        // Not Map.copyOf: names that count up have hashes in a row, among which its probing goes far.
+        // Map.copyOf is avoided: numbered names have consecutive hashes, which make its linear probing slow.
         held = Collections.unmodifiableMap(new HashMap<>(held));
         primaries = Map.copyOf(primaries);
     }
 
-    /** Verdicts alone, with nothing before: what a command that plans knows. */
+    /** Returns the input of a command that plans once from verdicts alone, without an earlier plan. */
     public static PlanInput judged(Registry registry, PoolRules rules, Map<BackendId, Verdict> verdicts, Instant now) {
         return judged(registry, rules, verdicts, Map.of(), Drains.NONE, now);
     }
 
-    /** Verdicts, primaries and drains, with nothing before: what a command that plans knows. */
+    /** Returns the input of a command that plans once from verdicts, primaries and drains, without an earlier plan. */
     public static PlanInput judged(
             Registry registry,
             PoolRules rules,
@@ -67,17 +66,17 @@ public record PlanInput(
         return Optional.ofNullable(held.get(backend.id()));
     }
 
-    /** Empty: nothing is known of it, so that it counts as unverified. */
+    /** Returns the backend's verdict; empty if nothing is known of it, which counts as unverified. */
     Optional<Verdict> verdict(Backend backend) {
         return held(backend).map(BackendSnapshot::verdict);
     }
 
-    /** Where it is reached, as far as its checks know. */
+    /** Returns the backend's address, as far as its checks know it. */
     Optional<InetAddress> address(Backend backend) {
         return verdict(backend).flatMap(Verdict::address);
     }
 
-    /** The drain that takes this backend out; empty: none does. */
+    /** Returns the drain that covers this backend, if there is one. */
     Optional<Drain> drain(Service service, Backend backend) {
         return drains.covering(service, backend);
     }

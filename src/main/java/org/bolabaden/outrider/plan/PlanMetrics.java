@@ -15,19 +15,19 @@ import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.registry.BackendId;
 
 /**
- * What is held and decided, for Prometheus: one series a backend for {@code outrider_backend_up}, {@code
- * outrider_backend_weight}, {@code outrider_backend_state}, {@code outrider_service_serving} and two for {@code
- * outrider_backend_transitions_total}; one a service for {@code outrider_service_healthy_backends}, {@code
- * outrider_service_panic} and {@code outrider_service_muted}. A backend that comes and goes has a series of {@code
- * outrider_backend_flap_penalty} until that has decayed, and one of {@code outrider_backend_state} while it is held, and
- * one that speaks TLS one of {@code outrider_tls_certificate_expiry_seconds}.
+ * Exports verdicts and plans to Prometheus: one series a backend for {@code outrider_backend_up},
+ * {@code outrider_backend_weight}, {@code outrider_backend_state}, {@code outrider_service_serving} and two for
+ * {@code outrider_backend_transitions_total}; one a service for {@code outrider_service_healthy_backends},
+ * {@code outrider_service_panic} and {@code outrider_service_muted}. A backend that comes and goes has a series of
+ * {@code outrider_backend_flap_penalty} until that has decayed, and one of {@code outrider_backend_state} while it is
+ * held, and a backend that speaks TLS has one of {@code outrider_tls_certificate_expiry_seconds}.
  *
- * <p>Written from the present snapshots at each scrape: nothing is stored for a backend, and the series of one that left the
- * registry are gone with the next scrape.
+ * <p>Written from the present snapshots at each scrape: nothing is stored for a backend, and the series of one that
+ * left the registry are gone with the next scrape.
  *
- * @param plan the present one
+ * @param plan the present plan
  * @param health what is known of each backend
- * @param proxies who gets new sessions really
+ * @param proxies which backends really get new sessions
  * @param clock tells how far penalties have decayed
  */
 public record PlanMetrics(
@@ -36,11 +36,11 @@ public record PlanMetrics(
         Supplier<Proxies> proxies,
         InstantSource clock)
         implements MetricsWriter.Source {
-    /** A backend, and what its samples are made of. */
+    /** A backend's labels, plan and health, from which its samples are made. */
     private record OneBackend(
             LabelSet labels, ServerPlan server, Proxies.Served served, Optional<BackendHealth> known) {
         boolean up() {
-            // An absent backend that serves is a primary which answers for its read pool.
+            // An absent backend that serves is a primary which answers for its read pool, and counts as up.
             return (is(Verdict.Status.UP) || (is(Verdict.Status.ABSENT) && server.serving()))
                     && served.out(server).isEmpty();
         }
@@ -90,7 +90,7 @@ public record PlanMetrics(
         out.gauge(
                 "outrider_backend_up",
                 "1 while the backend is judged fit to serve, and its proxy has not taken it out.");
-        // One that is absent is not missed, and 0 would be an alarm.
+        // An absent backend gets no series, because it is no fault and a 0 would raise an alarm.
         backends.stream()
                 .filter(one -> one.up() || !one.is(Verdict.Status.ABSENT))
                 .forEach(one -> one.in(out).is(one.up() ? 1 : 0));
@@ -124,7 +124,7 @@ public record PlanMetrics(
         services.forEach(service -> service.in(out).is(service.plan().allMuted().isPresent() ? 1 : 0));
     }
 
-    /** What checks tell: of a backend that has none yet, nothing. */
+    /** Writes the series that come from checks. A backend without a check result has none. */
     private static void checks(MetricsWriter out, List<OneBackend> backends, Instant now) {
         out.counter("outrider_backend_transitions_total", "Changes of the backend's verdict, by what it became.");
         backends.forEach(one -> one.known().map(BackendHealth::transitions).ifPresent(edges -> {

@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What planning comes to.
+ * The result of planning.
  *
- * @param plan what the world shall be
- * @param memory for the next plan
- * @param again when, if nothing else changes, another plan could be due; empty: never
+ * @param plan the desired state
+ * @param memory the state to carry over to the next plan
+ * @param again when time alone could call for another plan; empty if never
  */
 public record PlanResult(Plan plan, PlanCarryOver memory, Optional<Instant> again) {}

@@ -6,16 +6,15 @@ import org.bolabaden.outrider.registry.Configuration;
 /**
  * A plan on its way to the appliers.
  *
- * @param plan what shall be
- * @param running the registry and settings that it was made of
+ * @param running the registry and settings that it was made from
  * @param undecided whether a backend waits for its first check
- * @param byTime whether nothing called for it but time
- * @param lookedAt when it was looked at what the plan is made of
- * @param causedAt {@link System#nanoTime} of the first event that it answers
+ * @param byTime whether only the passing of time called for it
+ * @param lookedAt when the plan's inputs were read
+ * @param causedAt the {@link System#nanoTime} of the first event that it answers
  */
 public record PlanUpdate(
         Plan plan, Configuration running, boolean undecided, boolean byTime, Instant lookedAt, long causedAt) {
-    /** Whether it wants nothing but what that one wanted. */
+    /** Returns true if this update asks for exactly the same as the other. */
     public boolean sameAs(PlanUpdate other) {
         return plan.services().equals(other.plan.services())
                 && running.equals(other.running)

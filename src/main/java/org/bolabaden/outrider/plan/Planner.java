@@ -24,10 +24,10 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.sentinel.Primary;
 
 /**
- * Decides, from what the registry lists and what is held of it, what every server shall be. {@link #plan} is pure: the same
- * circumstances give the same plan. {@link PoolPlan} does it for one service, first whom sessions may go to, then {@link PoolWeights}
- * how many each gets. A service that has one primary at the most is {@link PrimaryPlan}'s, and its
- * replicas, if they are asked for, are a pool of their own that {@link ReadPool} completes.
+ * Decides every server's desired state from the registry and the backends' health. {@link #plan} is pure: the same
+ * input gives the same plan. For each service, {@link PoolPlan} decides which backends may get sessions, and
+ * {@link PoolWeights} how many each gets. {@link PrimaryPlan} plans a service with a single primary; its replicas, if
+ * they serve reads, are a separate pool that {@link ReadPool} completes.
  */
 public final class Planner {
     private final Known known;
@@ -36,15 +36,15 @@ public final class Planner {
     private volatile PlanCarryOver memory = PlanCarryOver.NONE;
 
     /**
-     * What plans are made of, as it is now.
+     * The sources of a plan's inputs.
      *
-     * @param nextPlan the number of the next plan; drawn before anything else is looked at
+     * @param nextPlan draws the next plan's number, before anything else is read
      * @param running the registry and the settings
-     * @param board what is known of each backend
-     * @param primaries who may have the sessions of each service that has one primary
-     * @param drained what is drained, after those drains ended whose time is over
-     * @param overdue tells what is overdue; when to look again; empty: when something changes
-     * @param outliers what visitors' results ask for
+     * @param board the health of each backend
+     * @param primaries the primary of each service that has one
+     * @param drained returns the drains in force, after ending those that have expired
+     * @param overdue reports deferred events that are due, and returns when to look again; empty if only after a change
+     * @param outliers the changes that outlier detection asks for
      */
     public record Known(
             LongSupplier nextPlan,
@@ -68,10 +68,11 @@ public final class Planner {
     }
 
     /**
-     * Makes a plan of all that is known now, and remembers what the next one needs. For one plan at a time.
+     * Makes a plan from everything that is known now, and remembers what the next one needs. Not to be called
+     * concurrently.
      *
-     * @param byTime whether nothing calls for it but time
-     * @param causedAt nano clock of the first event that it answers
+     * @param byTime whether only the passing of time calls for it
+     * @param causedAt the {@link System#nanoTime} of the first event that it answers
      */
     public Made make(boolean byTime, long causedAt) {
         Instant lookedAt = clock.instant();
@@ -105,63 +106,66 @@ public final class Planner {
                 again);
     }
 
-    /** Whether proxies may be told something else after its first checks: a name that one node alone has leads there anyway. */
+    /**
+     * Returns true if the service's first checks can change its routing. A discovered name with one backend always
+     * leads there.
+     */
     static boolean dependsOnChecks(Service service) {
         return service.route().isEmpty() || service.backends().size() > 1;
     }
 
     /**
-     * The plan, what to remember for the next one, and when that could be due.
+     * Returns the plan, the state to carry over, and when the next plan could be due.
      *
      * @param sequence the plan's number
      */
-    public static PlanResult plan(long sequence, PlanInput circumstances) {
+    public static PlanResult plan(long sequence, PlanInput input) {
         Map<ServiceName, ServicePlan> services = new LinkedHashMap<>();
         Map<BackendId, PlanCarryOver.Applied> latency = new HashMap<>();
         Set<ServiceName> panic = new HashSet<>();
         Set<BackendId> drained = new HashSet<>();
         Map<BackendId, Instant> undrained = new HashMap<>();
-        EventSilences mutes = new EventSilences(
-                circumstances.registry(), circumstances.drains(), circumstances::alive, circumstances.now());
+        EventSilences silences = new EventSilences(
+                input.registry(), input.drains(), input::alive, input.now());
         Stream.Builder<Instant> again = Stream.builder();
-        circumstances.registry().services().forEach((name, service) -> {
+        input.registry().services().forEach((name, service) -> {
             if (service.primary().isPresent()) {
-                services.put(name, exclusive(service, circumstances, mutes));
+                services.put(name, exclusive(service, input, silences));
                 return;
             }
-            PoolPlan pool = new PoolPlan(service, circumstances);
-            Map<BackendId, Instant> back = RecentlyUndrained.of(service, circumstances, pool.drained());
-            PoolWeights weights = new PoolWeights(circumstances, back, pool.servers());
+            PoolPlan pool = new PoolPlan(service, input);
+            Map<BackendId, Instant> back = RecentlyUndrained.of(service, input, pool.drained());
+            PoolWeights weights = new PoolWeights(input, back, pool.servers());
             weights.again().ifPresent(again::add);
             latency.putAll(weights.latency());
             drained.addAll(pool.drained());
             undrained.putAll(back);
             pool.panic().ifPresent(why -> panic.add(name));
             List<ServerPlan> servers = service.readsOf()
-                    .map(primary -> new ReadPool(primary, circumstances).complete(weights.servers()))
+                    .map(primary -> new ReadPool(primary, input).complete(weights.servers()))
                     .orElseGet(() -> OneAtATime.of(service, weights.servers()));
-            services.put(name, new ServicePlan(service, servers, pool.panic(), muted(service, mutes), false));
+            services.put(name, new ServicePlan(service, servers, pool.panic(), muted(service, silences), false));
         });
-        ActiveMaintenance.nextEdge(circumstances.registry(), circumstances.now())
+        ActiveMaintenance.nextEdge(input.registry(), input.now())
                 .ifPresent(again::add);
-        circumstances.drains().nextEnd(circumstances.now()).ifPresent(again::add);
+        input.drains().nextEnd(input.now()).ifPresent(again::add);
         return new PlanResult(
-                new Plan(sequence, services, circumstances.registry().forwarding()),
+                new Plan(sequence, services, input.registry().forwarding()),
                 new PlanCarryOver(latency, panic, drained, undrained),
                 again.build().min(Comparator.naturalOrder()));
     }
 
-    private static ServicePlan exclusive(Service service, PlanInput circumstances, EventSilences mutes) {
-        List<ServerPlan> servers = new PrimaryPlan(service, circumstances).servers();
-        return new ServicePlan(service, servers, Optional.empty(), muted(service, mutes), true);
+    private static ServicePlan exclusive(Service service, PlanInput input, EventSilences silences) {
+        List<ServerPlan> servers = new PrimaryPlan(service, input).servers();
+        return new ServicePlan(service, servers, Optional.empty(), muted(service, silences), true);
     }
 
-    private static Map<BackendId, String> muted(Service service, EventSilences mutes) {
-        Optional<String> all = mutes.reason(service);
+    private static Map<BackendId, String> muted(Service service, EventSilences silences) {
+        Optional<String> all = silences.reason(service);
         Map<BackendId, String> muted = new HashMap<>();
         service.backends()
                 .forEach(backend ->
-                        all.or(() -> mutes.own(service, backend)).ifPresent(why -> muted.put(backend.id(), why)));
+                        all.or(() -> silences.own(service, backend)).ifPresent(why -> muted.put(backend.id(), why)));
         return muted;
     }
 }

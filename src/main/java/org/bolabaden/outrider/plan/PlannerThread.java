@@ -14,17 +14,16 @@ import org.bolabaden.outrider.observe.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread that makes plans, and does nothing else: neither the workers that answer over HTTP nor an event loop can hold a
- * plan up.
+ * The thread that makes plans, and does nothing else: neither the workers that answer over HTTP nor an event loop can
+ * hold a plan up.
  *
- * <p>While one plan is made, later causes overwrite each other: a mass failure of 1,000 backends costs a handful of plans,
- * and no queue can fill.
+ * <p>While one plan is made, later causes overwrite each other: a mass failure of 1,000 backends costs a handful of
+ * plans, and no queue can fill.
  */
 public final class PlannerThread implements AutoCloseable {
-    // A plan of 20,000 servers takes a tenth of a second and tens of megabytes: made for each of 2,000 first verdicts a
-    // second, one after the other, they kept a core and the collector busy, and checks were late. A thousand servers
-    // are
-    // two megabytes and a millisecond: those of a burst share what comes after the first. Small ones never wait.
+    // After a plan that took this long, the planner rests, so that a burst of changes shares one plan. A plan of 1,000
+    // servers takes a millisecond and two megabytes, one of 20,000 a tenth of a second and tens of megabytes. Made for
+    // each of 2,000 first verdicts a second, they kept a core and the collector busy, and checks were late.
     private static final long COSTLY_NANOS = 700_000;
     private static final int REST = 4;
     private static final long LONGEST_REST_NANOS = 500_000_000;
@@ -32,7 +31,7 @@ public final class PlannerThread implements AutoCloseable {
     private static final Duration LONGEST_TURN = Duration.ofSeconds(30);
     private static final Duration LAST_PLAN = Duration.ofSeconds(1);
 
-    // Between two plans that nothing but time calls for.
+    // The shortest time between two plans that only the passing of time calls for.
     static final Duration PACE = Duration.ofSeconds(1);
 
     private final AtomicReference<@Nullable ReplanRequest> next = new AtomicReference<>();
@@ -44,17 +43,20 @@ public final class PlannerThread implements AutoCloseable {
     /**
      * When the next plan is due.
      *
-     * @param after how far away that was when it was said
+     * @param after how far away that time was when it was set
      */
     private record Due(Instant at, Duration after, long saidNanos) {
-        /** By the clock or by the time that has passed, whichever says less: a clock that is set back must not prolong a drain. */
+        /**
+         * Returns the time left by the clock or by elapsed time, whichever is less, so that setting the clock back
+         * prolongs no drain.
+         */
         Duration left() {
             return Collections.min(
                     List.of(Duration.between(Instant.now(), at), after.minusNanos(System.nanoTime() - saidNanos)));
         }
     }
 
-    /** Makes nothing before its {@link #start}. */
+    /** Creates the planner's thread, which makes no plan before {@link #start}. */
     public PlannerThread(EventSink events) {
         worker = new Worker(
                 "planner",
@@ -62,12 +64,12 @@ public final class PlannerThread implements AutoCloseable {
                 Duration.ZERO,
                 LAST_PLAN,
                 this::turn,
-                // A bug; the last plan stays in force, and the next request has another made.
+                // After an unexpected exception the last plan stays in force, and the next request makes a new one.
                 fault -> events.emit(Event.error("planner_fault").reason(fault.toString())));
     }
 
     /**
-     * Begins with what has been asked for so far.
+     * Starts the thread, which first serves the requests made so far.
      *
      * @param maker makes one plan, and hands it on
      */
@@ -76,20 +78,20 @@ public final class PlannerThread implements AutoCloseable {
         worker.start();
     }
 
-    /** Something that a plan depends on has changed. */
+    /** Requests a new plan, because one of its inputs has changed. */
     public void replan() {
         replan(ReplanRequest.now());
     }
 
-    /** Has a plan made, as soon as the present one is. Never blocks; any thread. */
+    /** Requests a new plan, to be made once the present one is finished. Never blocks; any thread may call it. */
     public void replan(ReplanRequest request) {
         next.accumulateAndGet(request, (earlier, now) -> request.with(earlier));
         worker.wake();
     }
 
     /**
-     * Has a plan made when that time has come, though nothing happens until then; empty: not. What was said before counts
-     * no more.
+     * Schedules a plan for the given time even if nothing happens until then; empty schedules none. It replaces the
+     * earlier schedule.
      */
     public void replanAt(Optional<Instant> time) {
         due = time.map(at -> new Due(at, Duration.between(Instant.now(), at), System.nanoTime()));
@@ -120,14 +122,17 @@ public final class PlannerThread implements AutoCloseable {
         return Duration.ZERO;
     }
 
-    /** As the clock says now: one that is put forward, or a machine that slept, makes a plan late by a turn at the most. */
+    /**
+     * Returns the time until the next plan by the present clock. A clock that is set forward, or a machine that slept,
+     * makes a plan late by one turn at most.
+     */
     private Duration untilDue() {
         Duration left = due.map(Due::left).orElse(LONGEST_TURN);
         Duration rest = PACE.minusNanos(System.nanoTime() - madeByTime);
         return Collections.min(List.of(LONGEST_TURN, Collections.max(List.of(left, rest))));
     }
 
-    /** Makes no more plans after the present one, which is waited for. */
+    /** Waits for the present plan to finish, and makes no more. */
     @Override
     public void close() {
         worker.close();

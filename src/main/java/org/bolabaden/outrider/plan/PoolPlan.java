@@ -18,64 +18,64 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * Whom sessions may go to, of one service. Pure.
+ * Decides which backends of one service may get sessions. Pure.
  *
- * <p>A backend that is not up is in maintenance, not at weight 0: only maintenance shuts the sessions that hang on a dead
- * server ({@code on-marked-down shutdown-sessions}, FIELD-NOTES §1). A healthy local backend serves alone and its
- * healthy peers stand by; without one the healthy peers share by weight. A local backend that is only adopted, so that no
- * check of ours has passed yet, keeps its share and takes nobody else's.
+ * <p>A backend that is not up is put into maintenance, not to weight 0, because only maintenance shuts the sessions
+ * that hang on a dead server ({@code on-marked-down shutdown-sessions}). A healthy local backend serves alone and its
+ * healthy peers stand by; without one, the healthy peers share by weight. A local backend that is only adopted (no
+ * check of ours has passed yet) keeps its share and takes no other backend's.
  *
- * <p>A backend that is held for flapping serves only while none of the service is up: it beats nobody at all. So a peer that is held
- * stands by for a local backend when no other peer could.
+ * <p>A backend that is held for flapping serves only while no backend of the service is up, since it is better than
+ * none. Likewise a held peer stands by for a local backend when no other peer could.
  *
- * <p>Whom an operator has drained, or who is in a window with {@code mode: drain}, gets no new sessions while another one can
- * serve ({@link DrainedBackends}). In panic those that are down serve as if they were up; but not a local one while a peer is really up: the
- * peers are HAProxy's {@code backup} servers, so that a dead local one would get everything and they nothing. The
- * replicas of a service know no panic: their primary is always one of those that are down.
+ * <p>A backend that an operator has drained, or that is in a window with {@code mode: drain}, gets no new sessions
+ * while another one can serve ({@link DrainedBackends}). In panic, the backends that are down serve as if they were up.
+ * A local backend does not while a peer is really up: the peers are HAProxy's {@code backup} servers, so the dead local
+ * one would get everything. A service's replicas never panic, since their primary always counts as down among them.
  */
 final class PoolPlan {
-    // What a Traefik answers whose server is out of reach.
+    // The statuses with which Traefik answers when it cannot reach its server.
     private static final Set<Integer> GATEWAY_ERRORS = Set.of(502, 503, 504);
 
     private final Service service;
-    private final PlanInput circumstances;
-    private final DrainedBackends absences;
+    private final PlanInput input;
+    private final DrainedBackends drainedBackends;
     private final boolean heldServe;
     private final boolean localServes;
     private final boolean peerServes;
     private final Optional<String> panic;
 
-    PoolPlan(Service service, PlanInput circumstances) {
+    PoolPlan(Service service, PlanInput input) {
         this.service = service;
-        this.circumstances = circumstances;
-        DrainedBackends.Wishes wishes = DrainedBackends.Wishes.of(service, circumstances);
+        this.input = input;
+        DrainedBackends.Wishes wishes = DrainedBackends.Wishes.of(service, input);
         heldServe = service.backends().stream()
                 .noneMatch(backend ->
                         status(backend) == Status.UP && backend.weight().value() > 0 && !wishes.forced(backend));
-        absences = wishes.granted(
+        drainedBackends = wishes.granted(
                 service, backend -> isUp(backend) && backend.weight().value() > 0);
         localServes = service.backends().stream()
                 .anyMatch(backend -> backend.local() && serves(backend) && !isAdopted(backend));
         peerServes = service.backends().stream().anyMatch(backend -> !backend.local() && serves(backend));
-        panic = circumstances
+        panic = input
                 .rules()
                 .panic()
                 .filter(rule -> service.readsOf().isEmpty())
                 .flatMap(threshold -> new PanicThreshold(threshold)
-                        .over(expected(), circumstances.before().panic().contains(service.name())));
+                        .over(expected(), input.before().panic().contains(service.name())));
     }
 
-    /** Why its verdicts are not believed; empty: they are. */
+    /** Returns why the service is in panic; empty if its verdicts are believed. */
     Optional<String> panic() {
         return panic;
     }
 
-    /** Who gets nothing new because of a drain, whatever his checks say. */
+    /** Returns the backends that get no new sessions because of a drain, whatever their checks say. */
     Set<BackendId> drained() {
-        return absences.drained();
+        return drainedBackends.drained();
     }
 
-    /** What each backend shall be, at its full weight. */
+    /** Returns the plan of each backend, at its full weight. */
     List<ServerPlan> servers() {
         return service.backends().stream().map(this::server).toList();
     }
@@ -84,14 +84,14 @@ final class PoolPlan {
         if (isAbsent(backend)) {
             return plan(backend, Admin.MAINT, Weight.ZERO, Role.ACTIVE, word(backend) + ": " + evidence(backend));
         }
-        Optional<String> wished = absences.wished(backend);
-        if (absences.isAway(backend) && status(backend) != Status.DOWN) {
-            String why = word(backend) + ", takes no new sessions: " + wished.orElse("");
+        Optional<String> drainReason = drainedBackends.wished(backend);
+        if (drainedBackends.isAway(backend) && status(backend) != Status.DOWN) {
+            String why = word(backend) + ", takes no new sessions: " + drainReason.orElse("");
             return plan(backend, Admin.DRAIN, Weight.ZERO, Role.ACTIVE, why);
         }
         if (isUp(backend)) {
             Role role = backend.local() || !localServes ? Role.ACTIVE : Role.FALLBACK;
-            String only = wished.map(why -> "; " + why + ", but nobody else can serve")
+            String only = drainReason.map(why -> "; " + why + ", but nobody else can serve")
                     .orElse("");
             return plan(backend, Admin.READY, backend.weight(), role, serving(backend, role) + only);
         }
@@ -119,7 +119,7 @@ final class PoolPlan {
                             + evidence(backend));
         }
         String held = panic.isPresent() && backend.local() && peerServes ? "; panic, but a peer that is up serves" : "";
-        String drained = wished.filter(why -> absences.isDrained(backend))
+        String drained = drainReason.filter(why -> drainedBackends.isDrained(backend))
                 .map(why -> "; " + why)
                 .orElse("");
         String why = word(backend) + ": " + evidence(backend) + held + drained;
@@ -128,7 +128,7 @@ final class PoolPlan {
 
     private ServerPlan plan(Backend backend, Admin admin, Weight weight, Role role, String reason) {
         return new ServerPlan(
-                backend, admin, weight, role, circumstances.address(backend), reason, caveats(backend, admin));
+                backend, admin, weight, role, input.address(backend), reason, caveats(backend, admin));
     }
 
     private Set<Caveat> caveats(Backend backend, Admin admin) {
@@ -149,44 +149,50 @@ final class PoolPlan {
         if (status == Status.UNVERIFIED) {
             caveats.add(Caveat.UNCHECKED);
         }
-        if (status == Status.HELD && !absences.isAway(backend)) {
+        if (status == Status.HELD && !drainedBackends.isAway(backend)) {
             caveats.add(Caveat.HELD);
         }
         boolean proven = status == Status.DOWN && !isDoubtful(backend);
-        if (status == Status.UNVERIFIED || !(proven || absences.isForced(backend))) {
+        if (status == Status.UNVERIFIED || !(proven || drainedBackends.isForced(backend))) {
             caveats.add(Caveat.UNPROVEN);
         }
         return caveats;
     }
 
-    /** A node that has never heard its own Traefik at the address for peers knows nothing of the application behind that. */
+    /**
+     * Returns true if the backend's own node should send visitors to others too. A check that never got through to the
+     * node's Traefik proves nothing about the application behind it.
+     */
     private boolean isPassedOver(Backend backend) {
-        int answer = circumstances.held(backend).map(BackendSnapshot::answer).orElse(0);
-        boolean passedBefore = circumstances
+        int answer = input.held(backend).map(BackendSnapshot::answer).orElse(0);
+        boolean passedBefore = input
                 .verdict(backend)
                 .filter(verdict -> verdict.rule() == DecidingRule.FALL)
                 .isPresent();
-        return absences.isAway(backend)
+        return drainedBackends.isAway(backend)
                 || status(backend) == Status.HELD
                 || passedBefore
                 || GATEWAY_ERRORS.contains(answer);
     }
 
     private Set<Caveat> answering(Backend backend) {
-        if (circumstances
+        if (input
                 .verdict(backend)
                 .filter(verdict -> verdict.rule() == DecidingRule.NEVER_PASSED)
                 .isPresent()) {
             return Set.of(Caveat.NEVER_PASSED);
         }
-        int answer = circumstances.held(backend).map(BackendSnapshot::answer).orElse(0);
+        int answer = input.held(backend).map(BackendSnapshot::answer).orElse(0);
         return answer >= 400 ? Set.of(Caveat.UNUSUAL_ANSWER) : Set.of();
     }
 
-    /** Whether it goes on although it is down, because that is not certain and nobody can take its place. */
+    /**
+     * Returns true if the backend keeps serving although it is down, because the verdict is doubtful and no other is
+     * up.
+     */
     private boolean stays(Backend backend) {
         return isDoubtful(backend)
-                && absences.wished(backend).isEmpty()
+                && drainedBackends.wished(backend).isEmpty()
                 && backend.weight().value() > 0
                 && service.backends().stream().noneMatch(this::isUp);
     }
@@ -196,11 +202,11 @@ final class PoolPlan {
     }
 
     private boolean isForbidden(Backend backend) {
-        return circumstances.verdict(backend).filter(Verdict::isForbidden).isPresent();
+        return input.verdict(backend).filter(Verdict::isForbidden).isPresent();
     }
 
     private boolean isDoubtful(Backend backend) {
-        return circumstances.verdict(backend).filter(Verdict::doubtful).isPresent();
+        return input.verdict(backend).filter(Verdict::doubtful).isPresent();
     }
 
     private boolean asIfUp(Backend backend) {
@@ -208,25 +214,25 @@ final class PoolPlan {
                 && (status(backend) == Status.DOWN || status(backend) == Status.HELD)
                 && !isProxyItself(backend)
                 && !isForbidden(backend)
-                && absences.wished(backend).isEmpty()
-                && (circumstances.address(backend).isPresent()
+                && drainedBackends.wished(backend).isEmpty()
+                && (input.address(backend).isPresent()
                         || HostName.isAddress(backend.address().host()))
                 && !(backend.local() && !localServes && peerServes);
     }
 
-    /** The verdicts that count for a panic: who is away on purpose is no evidence. */
+    /** Returns the verdicts that count for a panic. Backends that are absent or out on purpose are no evidence. */
     private List<Status> expected() {
         return service.backends().stream()
-                .filter(backend -> !absences.isAway(backend) && !isAbsent(backend))
+                .filter(backend -> !drainedBackends.isAway(backend) && !isAbsent(backend))
                 .map(this::trusted)
                 .toList();
     }
 
     private boolean serves(Backend backend) {
-        return isUp(backend) && !absences.isAway(backend);
+        return isUp(backend) && !drainedBackends.isAway(backend);
     }
 
-    /** Whether it may serve: up, or held while no other is up. */
+    /** Returns true if the backend may serve: it is up, or it is held while no other is up. */
     private boolean isUp(Backend backend) {
         Status status = status(backend);
         return status == Status.UP || (status == Status.HELD && heldServe);
@@ -236,23 +242,23 @@ final class PoolPlan {
         return status(backend) == Status.HELD && !backend.local() && localServes && !peerServes;
     }
 
-    /** For a panic: one that is held answers, and so is no evidence that the checks are wrong. */
+    /** Returns the status that counts for a panic. A held backend answers, so it counts as up. */
     private Status trusted(Backend backend) {
         Status status = status(backend);
         return status == Status.HELD ? Status.UP : status;
     }
 
     private boolean isAdopted(Backend backend) {
-        return circumstances.verdict(backend).filter(Verdict::adopted).isPresent();
+        return input.verdict(backend).filter(Verdict::adopted).isPresent();
     }
 
     private Status status(Backend backend) {
         return isProxyItself(backend)
                 ? Status.DOWN
-                : circumstances.verdict(backend).map(Verdict::status).orElse(Status.UNVERIFIED);
+                : input.verdict(backend).map(Verdict::status).orElse(Status.UNVERIFIED);
     }
 
-    /** Whether HAProxy would send its requests to itself there: then the checks have heard HAProxy too. */
+    /** Returns true if the backend's address is HAProxy's own bind, so that its checks have only reached HAProxy. */
     private boolean isProxyItself(Backend backend) {
         return service.section() == Section.HTTP && service.ownBinds().contains(backend.id());
     }
@@ -264,7 +270,7 @@ final class PoolPlan {
     private String evidence(Backend backend) {
         return isProxyItself(backend)
                 ? "HAProxy itself listens there, so that it would connect to itself"
-                : circumstances.verdict(backend).map(Verdict::reason).orElse("not checked yet");
+                : input.verdict(backend).map(Verdict::reason).orElse("not checked yet");
     }
 
     private String serving(Backend backend, Role role) {

@@ -17,12 +17,12 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Percent;
 
 /**
- * How much each server of a pool gets: its weight, less while it starts slowly and when it answers slowly. Those that serve
- * and those that stand by are two pools, since they never serve together; who is alone in his pool gets all of his
- * weight, because a share of it against nobody says nothing. Pure.
+ * Works out each server's weight in a pool: its configured weight, lowered during slow start and for slow answers.
+ * Serving and standby servers are separate pools, since they never serve together. A server that is alone in its pool
+ * keeps its full weight, since a share would mean nothing. Pure.
  */
 final class PoolWeights {
-    private final PlanInput circumstances;
+    private final PlanInput input;
     private final Map<BackendId, Instant> undrained;
     private final Optional<SlowStart> slowStart;
     private final Optional<LatencyShares> latencyShares;
@@ -31,16 +31,16 @@ final class PoolWeights {
     private final Stream.Builder<Instant> again = Stream.builder();
 
     /**
-     * Weighs them.
+     * Computes the weights of the servers.
      *
-     * @param undrained when those that had been drained were given sessions again
-     * @param full the servers, each with all of its weight
+     * @param undrained when each formerly drained backend got sessions again
+     * @param full the servers, each with its full weight
      */
-    PoolWeights(PlanInput circumstances, Map<BackendId, Instant> undrained, List<ServerPlan> full) {
-        this.circumstances = circumstances;
+    PoolWeights(PlanInput input, Map<BackendId, Instant> undrained, List<ServerPlan> full) {
+        this.input = input;
         this.undrained = undrained;
-        slowStart = circumstances.rules().slowStart().map(SlowStart::new);
-        latencyShares = circumstances.rules().latencyWeights().map(rule -> new LatencyShares(rule.floor()));
+        slowStart = input.rules().slowStart().map(SlowStart::new);
+        latencyShares = input.rules().latencyWeights().map(rule -> new LatencyShares(rule.floor()));
         List<ServerPlan> weighed = new ArrayList<>(full);
         for (Role role : Role.values()) {
             List<ServerPlan> pool =
@@ -59,12 +59,12 @@ final class PoolWeights {
                 && server.weight().value() > 0;
     }
 
-    /** The servers, each with what it gets. */
+    /** Returns the servers with their final weights. */
     List<ServerPlan> servers() {
         return servers;
     }
 
-    /** What each was given for its latency, to be remembered. */
+    /** Returns the share that each backend got for its latency, to be carried over to the next plan. */
     Map<BackendId, Applied> latency() {
         return latency;
     }
@@ -87,16 +87,16 @@ final class PoolWeights {
         if (slowStart.isEmpty() || recovered.isEmpty()) {
             return server;
         }
-        Instant now = circumstances.now();
+        Instant now = input.now();
         slowStart.get().nextStep(recovered.get(), now).ifPresent(again::add);
         Percent share = slowStart.get().share(recovered.get(), now);
         return share.equals(Percent.FULL) ? server : server.sharing(share, "slow start: " + share + " of its weight");
     }
 
-    /** When it was given sessions again after having been down or drained; empty: it never was either. */
+    /** Returns when the backend got sessions again after being down or drained; empty if it never was either. */
     private Optional<Instant> back(Backend backend) {
         return Stream.concat(
-                        circumstances.held(backend).flatMap(BackendSnapshot::recovered).stream(),
+                        input.held(backend).flatMap(BackendSnapshot::recovered).stream(),
                         Optional.ofNullable(undrained.get(backend.id())).stream())
                 .max(Comparator.naturalOrder());
     }
@@ -105,9 +105,9 @@ final class PoolWeights {
         if (latencyShares.isEmpty()) {
             return;
         }
-        again.add(circumstances.now().plus(LatencyShares.PACE));
+        again.add(input.now().plus(LatencyShares.PACE));
         Map<Backend, Latency> settled = new HashMap<>();
-        pool.forEach(server -> circumstances
+        pool.forEach(server -> input
                 .held(server.backend())
                 .map(BackendSnapshot::latency)
                 .filter(Latency::settled)
@@ -122,8 +122,8 @@ final class PoolWeights {
                 .next(
                         known,
                         median,
-                        Optional.ofNullable(circumstances.before().latency().get(backend.id())),
-                        circumstances.now())
+                        Optional.ofNullable(input.before().latency().get(backend.id())),
+                        input.now())
                 .ifPresent(applied -> latency.put(backend.id(), applied)));
     }
 

@@ -14,18 +14,19 @@ import org.bolabaden.outrider.registry.Weight;
 import org.bolabaden.outrider.sentinel.Primary;
 
 /**
- * Whom sessions may go to, of one service that has one primary at the most. Pure.
+ * Decides which backend may get sessions in a service that has at most one primary. Pure.
  *
- * <p>The rules of pools do not apply: nobody stands by or shares, nothing is weighed, a panic believes in nobody, and a
- * window drains nobody, since nobody else could serve; nor does a drain that is not forced. One that is leaves the primary
- * the sessions it has, and gives it no new ones. Who is not the primary is in maintenance, whatever its checks say.
+ * <p>The rules of pools do not apply: there are no standby servers, shares, weights or panic. Neither a window nor an
+ * unforced drain takes the primary out, since no other backend could serve. A forced drain leaves the primary its
+ * sessions, and gives it no new ones. All other backends are in maintenance, whatever their checks say.
  *
- * <p>The primary itself is out only while it is down by a verdict that is not older than the offering. An older one was
- * made of what the backend was before, and {@code ROLE} has been answered since: a check that wants {@code role: primary}
- * would else keep a replica out that was just promoted. One that is held or not checked yet serves for the same reason.
+ * <p>The primary itself is out only while it is down by a verdict that is not older than its offer. An older verdict
+ * describes what the backend was before, and it has answered {@code ROLE} since; otherwise a check with {@code role:
+ * primary} would keep a newly promoted replica out. A primary that is held or not checked yet serves for the same
+ * reason.
  */
 record PrimaryPlan(Service service, PlanInput circumstances) {
-    /** What each backend shall be; of those of an offered or withheld primary one at the most is ready. */
+    /** Returns the plan of each backend. Once a primary is offered or withheld, at most one backend is ready. */
     List<ServerPlan> servers() {
         Primary primary = circumstances.primary(service.name());
         return service.backends().stream()

@@ -5,37 +5,37 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.BackendId;
 
 /**
- * What the proxies have made of a plan: who gets new sessions really. A plan is what shall be; a visitor gets what is.
- * Everything that is shown to people goes by this.
+ * Tells which backends really get new sessions from the proxies, which can differ from the plan. Everything that is
+ * shown to operators is based on this.
  */
 @FunctionalInterface
 public interface Proxies {
-    /** No proxy tells: then the plan is taken at its word. */
+    /** The view when no proxy reports its state, in which the plan is assumed to be in force. */
     Proxies SILENT = service -> Served.AS_PLANNED;
 
-    /** How it is with the servers of that service now. */
+    /** Returns the present state of the service's servers in the proxy. */
     Served served(ServicePlan service);
 
     /**
-     * One service, as a proxy has it.
+     * The state of one service in a proxy.
      *
-     * @param servers by backend; of one that is missing no proxy tells anything
+     * @param servers the servers by backend; a backend is missing if no proxy reports on it
      */
     record Served(Map<BackendId, Server> servers) {
-        /** Nothing is known but the plan. */
+        /** The state of a service of which only the plan is known. */
         public static final Served AS_PLANNED = new Served(Map.of());
 
         public Served {
             servers = Map.copyOf(servers);
         }
 
-        /** Whether new sessions go to it now. */
+        /** Returns true if the server gets new sessions now. */
         public boolean serving(ServerPlan server) {
             Server seen = servers.get(server.backend().id());
             return seen == null ? server.serving() : seen.serving();
         }
 
-        /** Why it gets none although the plan has it ready; empty: it does, or the plan does not. */
+        /** Returns why the proxy gives the server no sessions although the plan has it ready; else empty. */
         public Optional<Out> out(ServerPlan server) {
             return Optional.ofNullable(servers.get(server.backend().id())).flatMap(Server::out);
         }
@@ -50,12 +50,12 @@ public interface Proxies {
     record Server(boolean serving, Optional<Out> out) {}
 
     /**
-     * That a proxy gives a server no sessions which the plan has ready.
+     * The reason why a proxy gives no sessions to a server that the plan has ready.
      *
      * @param by which proxy: {@code haproxy}
-     * @param state {@code down} by its own check, {@code maint}, {@code drain}, {@code stopping}, {@code missing}: it has no such
-     *     server, or {@code unreachable}: the proxy itself does not answer
-     * @param reason who says so and why, in one line for people
+     * @param state {@code down} by its own check, {@code maint}, {@code drain}, {@code stopping}, {@code missing}: it
+     *     has no such server, or {@code unreachable}: the proxy itself does not answer
+     * @param reason the explanation, in one line for operators
      */
     record Out(String by, String state, String reason) {}
 }

@@ -13,13 +13,13 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * Who answers reads while no replica can: the primary that is offered, if it serves, although the checks of the pool say
- * that it is no replica. Pure.
+ * Lets the offered primary answer reads while no replica can, although the pool's checks say that it is no replica. The
+ * primary must be serving. Pure.
  *
- * @param primary the service whose replicas the pool is of
+ * @param primary the service whose replicas form the pool
  */
 record ReadPool(ServiceName primary, PlanInput circumstances) {
-    /** The pool as it is while a replica serves, else with the primary in its place. */
+    /** Returns the pool unchanged while a replica serves, else with the primary serving instead. */
     List<ServerPlan> complete(List<ServerPlan> replicas) {
         boolean served = replicas.stream()
                 .anyMatch(server ->

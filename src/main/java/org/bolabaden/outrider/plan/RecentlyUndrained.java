@@ -10,18 +10,18 @@ import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Service;
 
-/** When the backends of a service that had been drained were given sessions again, for as long as slow start asks. Pure. */
+/** Remembers when a service's drained backends got sessions again, for as long as slow start needs it. Pure. */
 final class RecentlyUndrained {
     private RecentlyUndrained() {}
 
     /**
-     * Those of them that still start slowly; empty without slow start.
+     * Returns the formerly drained backends that are still in slow start; empty if slow start is off.
      *
-     * @param drained who is away now
+     * @param drained the backends that are drained now
      */
-    static Map<BackendId, Instant> of(Service service, PlanInput circumstances, Set<BackendId> drained) {
-        PlanCarryOver before = circumstances.before();
-        Optional<Duration> slowStart = circumstances.rules().slowStart();
+    static Map<BackendId, Instant> of(Service service, PlanInput input, Set<BackendId> drained) {
+        PlanCarryOver before = input.before();
+        Optional<Duration> slowStart = input.rules().slowStart();
         if (slowStart.isEmpty()
                 || (before.drained().isEmpty() && before.undrained().isEmpty())) {
             return Map.of();
@@ -30,9 +30,9 @@ final class RecentlyUndrained {
         for (Backend backend : service.backends()) {
             BackendId id = backend.id();
             Instant since = before.drained().contains(id)
-                    ? circumstances.now()
+                    ? input.now()
                     : before.undrained().get(id);
-            boolean ramps = since != null && circumstances.now().isBefore(since.plus(slowStart.get()));
+            boolean ramps = since != null && input.now().isBefore(since.plus(slowStart.get()));
             if (ramps && !drained.contains(id)) {
                 back.put(id, since);
             }

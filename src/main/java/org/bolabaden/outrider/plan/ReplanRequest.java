@@ -3,24 +3,24 @@ package org.bolabaden.outrider.plan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something changed that a plan depends on. It carries no content: the planner reads the present state of everything, so
- * that ten causes at once need one plan, and a lost one is healed by the next.
+ * A request for a new plan. It carries no content: the planner reads the present state of everything, so ten causes at
+ * once need one plan, and the next request makes up for a lost one.
  *
- * @param at {@link System#nanoTime} when it happened
- * @param time whether nothing happened but that time went by
+ * @param at the {@link System#nanoTime} of the change
+ * @param time whether only the passing of time caused it
  */
 public record ReplanRequest(long at, boolean time) {
-    /** Something happened just now. */
+    /** Returns a request for a change that happened just now. */
     public static ReplanRequest now() {
         return new ReplanRequest(System.nanoTime(), false);
     }
 
-    /** Both at once: one plan answers them. */
+    /** Merges this request with an earlier one, so that one plan answers both. */
     public ReplanRequest with(@Nullable ReplanRequest earlier) {
         return earlier == null ? this : new ReplanRequest(earlier.at, earlier.time && time);
     }
 
-    /** A time that the last plan named has come. */
+    /** Returns a request for a time that the last plan named as due. */
     public static ReplanRequest ofTime() {
         return new ReplanRequest(System.nanoTime(), true);
     }

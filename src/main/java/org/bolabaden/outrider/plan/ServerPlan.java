@@ -11,15 +11,14 @@ import org.bolabaden.outrider.registry.Percent;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * What one server shall be.
+ * The desired state of one server.
  *
- * @param backend which
- * @param admin the administrative state it shall have
+ * @param admin its administrative state
  * @param weight its share among the servers that serve with it; meaningful when {@code admin} is ready
  * @param role whether it serves now or waits for the others to fail
- * @param address where it is reached now; empty: not known yet
- * @param reason why, in one line for people
- * @param caveats what who carries the plan out has to know besides
+ * @param address where it is reached now; empty if not known yet
+ * @param reason why it has this state, in one line for operators
+ * @param caveats further facts that the appliers need
  */
 public record ServerPlan(
         Backend backend,
@@ -33,93 +32,98 @@ public record ServerPlan(
         caveats = Set.copyOf(caveats);
     }
 
-    /** One whose verdict is believed. */
+    /** Creates the plan of a server without caveats. */
     public ServerPlan(
             Backend backend, Admin admin, Weight weight, Role role, Optional<InetAddress> address, String reason) {
         this(backend, admin, weight, role, address, reason, Set.of());
     }
 
-    /** What the state alone does not tell. */
+    /** A fact about a server that its administrative state does not tell. */
     public enum Caveat {
-        /** It serves although its verdict says that it is down. */
+        /** The server serves although its verdict says that it is down. */
         AS_IF_UP,
-        /** It serves, and its check has never passed: that of a proxy must not ask the same. */
+        /** The server serves, but its check has never passed, so a proxy must not make the same check. */
         NEVER_PASSED,
-        /** Its check passes by an answer that Traefik takes for a failure, such as 401. */
+        /** The server's check passes with an answer that Traefik takes for a failure, such as 401. */
         UNUSUAL_ANSWER,
-        /** No check has finished yet: nothing is known of it. */
+        /** No check of the server has finished yet. */
         UNCHECKED,
-        /** It shall go, though nothing proves that it is dead and nobody forces it out: not while the proxy has nobody else. */
+        /**
+         * The server should go out, but is neither proven dead nor forced out, so it stays if the proxy has no other.
+         */
         UNPROVEN,
-        /** Its own node, too, shall send visitors on to others: it is drained, or certainly sick. */
+        /** The server is drained or certainly unhealthy, so even its own node should send visitors to others. */
         PASSED_OVER,
-        /** Its checks pass, but it comes and goes, or fails visitors' requests: for when all others fail. */
+        /**
+         * The server's checks pass, but it flaps or fails visitors' requests, so it is kept for when all others fail.
+         */
         HELD,
-        /** Its node has no container of it now: not even as the last one left may it be asked. */
+        /** The server's node has no container for it now, so it gets no requests even as the last one left. */
         ABSENT,
-        /** Its name leads to what the registry may not use on this node: no proxy may have it, not even as the last one left. */
+        /**
+         * The server's name resolves to an address that the registry may not use here, so no proxy may have it, even as
+         * the last one left.
+         */
         FORBIDDEN,
-        /** Requests of its service fail, so Traefik shall count them for each server. */
+        /** Requests to the server's service fail, so Traefik must count them for each server. */
         COUNTED_APART
     }
 
     /** HAProxy's administrative states. */
     public enum Admin implements Worded {
-        /** Takes sessions. */
+        /** The server takes new sessions. */
         READY,
-        /** Takes no new sessions; those it has go on. */
+        /** The server takes no new sessions; those it has go on. */
         DRAIN,
-        /** Takes none, and those it has are shut when HAProxy is configured so. */
+        /** The server takes no sessions, and those it has are shut if HAProxy is configured so. */
         MAINT
     }
 
     /** Which part of the pool a server is in. */
     public enum Role implements Worded {
-        /** Serves while ready. */
+        /** The server serves whenever it is ready. */
         ACTIVE,
-        /** Healthy, and serves only when no active one is left: HAProxy's {@code backup}. */
+        /** The server is healthy, but serves only when no active one is left: HAProxy's {@code backup}. */
         FALLBACK
     }
 
-    /** The same, reached there. */
+    /** Returns a copy with the given address. */
     public ServerPlan at(Optional<InetAddress> known) {
         return new ServerPlan(backend, admin, weight, role, known, reason, caveats);
     }
 
-    /** The same with a share of its weight. */
+    /** Returns a copy with only a share of the weight, and the reason for that appended. */
     ServerPlan sharing(Percent share, String why) {
         return new ServerPlan(backend, admin, share.of(weight), role, address, reason + "; " + why, caveats);
     }
 
-    /** The same with another weight. */
     ServerPlan weighing(Weight other) {
         return new ServerPlan(backend, admin, other, role, address, reason, caveats);
     }
 
-    /** The same with one more caveat. */
     ServerPlan with(Caveat caveat) {
         Set<Caveat> more = new HashSet<>(caveats);
         more.add(caveat);
         return new ServerPlan(backend, admin, weight, role, address, reason, more);
     }
 
-    /** The same, and this about it too. */
+    /** Returns a copy with the text appended to its reason. */
     ServerPlan because(String why) {
         return new ServerPlan(backend, admin, weight, role, address, reason + "; " + why, caveats);
     }
 
-    /** The same without new sessions. */
+    /** Returns a copy that is drained, with the reason for that appended. */
     ServerPlan draining(String why) {
         return new ServerPlan(
                 backend, Admin.DRAIN, Weight.ZERO, role, address, reason + "; takes no new sessions: " + why);
     }
 
-    /** Whether requests go to it now. */
+    /** Returns true if the plan sends requests to this server now. */
     public boolean serving() {
         return admin == Admin.READY && role == Role.ACTIVE && weight.value() > 0;
     }
 
-    /** The labels of its backend's series; made anew each time. */
+    /** Returns the labels of this backend's metrics; they are built anew at each call. */
     public LabelSet labels() {
         return LabelSet.ofBackend(
                 backend.id().service().value(),

@@ -8,13 +8,12 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Service;
 
 /**
- * What the servers of one service shall be.
+ * The desired state of one service's servers.
  *
- * @param service which
  * @param servers one for each backend, in the registry's order
- * @param panic why its verdicts are not believed; empty: they are
- * @param muted why the events of a backend are muted; one that is missing is not
- * @param exclusive whether one of its servers may have sessions at the most: those of every other one are cut
+ * @param panic why its verdicts are not believed; empty if they are
+ * @param muted the reason for each backend whose events are muted
+ * @param exclusive whether at most one server may have sessions, so that those of all others are cut
  */
 public record ServicePlan(
         Service service,
@@ -27,7 +26,7 @@ public record ServicePlan(
         muted = Map.copyOf(muted);
     }
 
-    /** The same with these servers. */
+    /** Returns a copy with these servers. */
     public ServicePlan with(List<ServerPlan> others) {
         return new ServicePlan(service, others, panic, muted, exclusive);
     }
@@ -42,14 +41,14 @@ public record ServicePlan(
         return Optional.ofNullable(muted.get(backend));
     }
 
-    /** Why the events of all its backends are muted; empty: those of one at least are not. */
+    /** Returns why the events of all the service's backends are muted; empty unless all are. */
     public Optional<String> allMuted() {
         return !servers.isEmpty() && muted.size() == servers.size()
                 ? muted(servers.getFirst().backend().id())
                 : Optional.empty();
     }
 
-    /** The labels of its series. */
+    /** Returns the labels of this service's metrics. */
     public LabelSet labels() {
         return LabelSet.ofService(service.name().value());
     }

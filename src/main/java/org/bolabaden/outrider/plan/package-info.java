@@ -1,8 +1,8 @@
 /**
- * The fourth stage: deciding. In come the registry, what is held of each backend, what is drained, the time, and what the
- * last plan left to remember ({@link org.bolabaden.outrider.plan.PlanInput}); out goes one immutable, consistent
- * {@link org.bolabaden.outrider.plan.Plan}: what state and weight every server shall have, and when time alone could change
- * it. Pure: no clock. It also says whose events are muted.
+ * The fourth stage: deciding. In come the registry, each backend's health, the drains, the time, and the last plan's
+ * carry-over ({@link org.bolabaden.outrider.plan.PlanInput}). Out goes one immutable, consistent
+ * {@link org.bolabaden.outrider.plan.Plan}: every server's state and weight, and when time alone could change them. The
+ * decision is pure and reads no clock. The plan also says which events are muted.
  */
 @NullMarked
 package org.bolabaden.outrider.plan;
