@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Tells how far this machine's clock has been set forward since the start, by NTP or by hand; back is negative. It compares the clock
- * with the kernel's count of elapsed time, which cannot be set.
+ * Tells how far this machine's clock has been set forward since the start, by NTP or by hand; back is negative. It
+ * compares the clock with the kernel's count of elapsed time, which cannot be set.
  */
 public final class ClockSteps implements Supplier<Duration> {
     private final InstantSource clock;

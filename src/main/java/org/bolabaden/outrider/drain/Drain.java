@@ -8,14 +8,13 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * An operator's word that something shall take no new sessions; those it has go on.
+ * An operator's order that a node, service or backend take no new sessions; its existing sessions go on.
  *
- * @param target what
- * @param reason what for, in the operator's words
+ * @param target what is drained
+ * @param reason the operator's reason
  * @param since when it began
- * @param until when it ends by itself; empty: it does not
- * @param forced whether it holds although nobody else can serve; one that is not lets its backends serve while nobody else
- *     is up
+ * @param until when it ends by itself; empty if it does not
+ * @param forced whether it holds even if no other backend can serve; otherwise its backends serve while no other is up
  * @param by the node on which it was made
  */
 public record Drain(
@@ -26,12 +25,11 @@ public record Drain(
         boolean forced,
         NodeName by) {
 
-    /** Which one it is. */
     public DrainId id() {
         return new DrainId(target, by, since);
     }
 
-    /** The same, ending so much later. An end at the rim of time, which only a broken peer tells, stays where it is. */
+    /** Returns this drain with its end shifted. An end that would overflow, which only a broken peer sends, is kept. */
     Drain later(Duration by) {
         try {
             return new Drain(target, reason, since, until.map(end -> end.plus(by)), forced, this.by);
@@ -40,12 +38,12 @@ public record Drain(
         }
     }
 
-    /** Whether its time is over at that instant. */
+    /** Returns true if the drain has expired at that instant. */
     boolean isOver(Instant now) {
         return until.filter(end -> !now.isBefore(end)).isPresent();
     }
 
-    /** Since when, what for and until when, for people; the target is known where this is read. */
+    /** Describes the drain's start, reason and end for operators. The target is left out, since the reader knows it. */
     @Override
     public String toString() {
         return "drained since " + seconds(since)

@@ -5,14 +5,15 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Which clock the ends of a node's drains go by. A node that has a drain with an end tells its peers what its clock shows, and each peer
- * moves the ends by the difference to its own clock. So the drain ends on time there even if its maker is switched off by then.
+ * The clock that the ends of a node's drains refer to. A node that has a drain with an end tells its peers what its
+ * clock shows, and each peer moves the ends by the difference to its own clock. So the drain ends on time there even if
+ * the node that made it is switched off by then.
  *
- * @param shown the maker's time when it told of the drains; empty once the ends go by this node's clock
- * @param moved how much later the ends are here than the maker said
+ * @param shown that node's time when it reported the drains; empty once the ends go by this node's clock
+ * @param moved how much later the ends are here than that node said
  */
 public record DrainClock(Optional<Instant> shown, Duration moved) {
-    /** The ends go by this node's clock, as they were made. */
+    /** The clock of drains whose ends already refer to this node's clock, unshifted. */
     public static final DrainClock OURS = new DrainClock(Optional.empty(), Duration.ZERO);
 
     /** A report may be some seconds old when it arrives, so a smaller difference says nothing about the clocks. */
@@ -23,7 +24,10 @@ public record DrainClock(Optional<Instant> shown, Duration moved) {
         return new DrainClock(Optional.of(time), Duration.ZERO);
     }
 
-    /** How far the ends have to move now. The earlier answer stays while it is near enough, so the ends do not change with each report. */
+    /**
+     * Works out how far a peer's drain ends must be shifted. The earlier shift stays while it is near enough, so that
+     * the ends do not change with each report.
+     */
     DrainClock comparedWith(Instant now, DrainClock earlier) {
         Duration behind =
                 Duration.ofSeconds(Duration.between(shown.orElse(now), now).toSeconds());

@@ -18,27 +18,23 @@ import org.bolabaden.outrider.files.JsonFile;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.registry.NodeName;
 
-/**
- * What operators said on this node, as it is on the disk: {@code drains.json} in the state directory.
- *
- * @param path where
- */
+/** The file {@code drains.json} in the state directory, which holds the drains and undrains made on this node. */
 public record DrainFile(Path path) {
     private static final String NAME = "drains.json";
     private static final int LONGEST_FAULT = 300;
     private static final String ASIDE = ".unreadable";
 
-    /** The one of that state directory. */
+    /** Returns the drain file of that state directory. */
     public static DrainFile in(Path stateDirectory) {
         return new DrainFile(stateDirectory.resolve(NAME));
     }
 
     /**
-     * Reads it.
+     * Reads the saved drains.
      *
-     * @param by who made them: this node
-     * @return {@link LocalDrains#NONE} when there is none yet
-     * @throws IOException when it cannot be read, or is not one
+     * @param by this node, which made them
+     * @return {@link LocalDrains#NONE} if the file does not exist yet
+     * @throws IOException if the file cannot be read, or does not hold drains
      */
     public LocalDrains read(NodeName by) throws IOException {
         try {
@@ -62,9 +58,9 @@ public record DrainFile(Path path) {
     }
 
     /**
-     * Writes it, whole and on the disk when it returns.
+     * Writes the drains atomically; they are on the disk when this method returns.
      *
-     * @throws IOException when it cannot; the file is as it was
+     * @throws IOException if writing fails; the old file then stays
      */
     public void write(LocalDrains own) throws IOException {
         ObjectMapper mapper = new ObjectMapper();

@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Which drain: a later one of the same target is another.
+ * Identifies one drain. A later drain of the same target has another id.
  *
  * @param target what is drained
  * @param by the node on which it was made

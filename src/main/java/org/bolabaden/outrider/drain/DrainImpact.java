@@ -12,10 +12,10 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * What a drain would take away that nothing is left for. Pure.
+ * The services and primaries that a drain would take out with no other backend to replace them. Pure.
  *
- * @param unserved the services whose last healthy backends are among its own
- * @param primaries the backends among its own that are their service's only one that may have sessions
+ * @param unserved the services whose last healthy backends the drain covers
+ * @param primaries the covered backends that are their service's primary
  */
 public record DrainImpact(List<ServiceName> unserved, List<BackendId> primaries) {
     public DrainImpact {
@@ -24,15 +24,16 @@ public record DrainImpact(List<ServiceName> unserved, List<BackendId> primaries)
     }
 
     /**
-     * The world that a drain would change.
+     * The present state against which a drain's impact is judged.
      *
-     * @param registry what there is
-     * @param up whether a backend is judged fit to serve
+     * @param up tells whether a backend is judged fit to serve
      * @param primaries the backends that may have the sessions of a service with one primary
      */
     public record World(Registry registry, Predicate<BackendId> up, Set<BackendId> primaries) {}
 
-    /** What that target would take, beside these drains; those for the same target do not count. */
+    /**
+     * Works out the impact of draining the target on top of these drains; existing drains of that target are ignored.
+     */
     public static DrainImpact of(DrainTarget target, Drains drains, World world) {
         Drains others = drains.without(target);
         List<ServiceName> unserved = new ArrayList<>();
@@ -61,7 +62,7 @@ public record DrainImpact(List<ServiceName> unserved, List<BackendId> primaries)
                 && !primaryAnswers(service, target, others, world);
     }
 
-    /** Reads go to the primary while no replica can answer them. */
+    /** Returns true if the service is a read pool whose primary would still answer reads when no replica can. */
     private static boolean primaryAnswers(Service service, DrainTarget target, Drains others, World world) {
         return service.readsOf().flatMap(world.registry()::service).stream()
                 .flatMap(parent -> parent.backends().stream()
@@ -72,7 +73,7 @@ public record DrainImpact(List<ServiceName> unserved, List<BackendId> primaries)
                 .isPresent();
     }
 
-    /** What is left of it once the primaries have moved. */
+    /** Returns the impact that remains once the primaries have been moved. */
     DrainImpact withoutPrimaries() {
         return new DrainImpact(unserved, List.of());
     }

@@ -8,16 +8,16 @@ import java.util.Comparator;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** One drain as JSON: on the disk, and with more beside it in the HTTP interface. */
+/** Reads and writes drains as JSON, for the state file and, with further fields, for the HTTP interface. */
 public final class DrainJson {
     private DrainJson() {}
 
     /**
-     * Reads it; other fields do not matter.
+     * Reads one drain, ignoring other fields.
      *
-     * @param by who made it, when it does not say so itself
-     * @throws IllegalArgumentException when it is none
-     * @throws java.time.DateTimeException when one of its times is none
+     * @param by the node that made it, if the JSON does not say
+     * @throws IllegalArgumentException if the JSON is not a drain
+     * @throws java.time.DateTimeException if one of its times is invalid
      */
     public static Drain read(JsonNode node, NodeName by) {
         return new Drain(
@@ -34,10 +34,10 @@ public final class DrainJson {
     }
 
     /**
-     * Reads which drain it is.
+     * Reads a drain's id.
      *
-     * @throws IllegalArgumentException when it is none
-     * @throws java.time.DateTimeException when its time is none
+     * @throws IllegalArgumentException if the JSON is not one
+     * @throws java.time.DateTimeException if its time is invalid
      */
     public static DrainId readId(JsonNode node) {
         return new DrainId(
@@ -47,15 +47,15 @@ public final class DrainJson {
     }
 
     /**
-     * Reads what the clock showed on the node whose drains these are. Earlier releases do not tell.
+     * Reads the time on the node that reported these drains. Earlier releases do not send it.
      *
-     * @throws java.time.DateTimeException when it is no time
+     * @throws java.time.DateTimeException if the time is invalid
      */
     public static DrainClock readClock(JsonNode node) {
         return text(node, "clock").map(Instant::parse).map(DrainClock::showing).orElse(DrainClock.OURS);
     }
 
-    /** Writes what operators said on a node: its {@code drains}, and what they {@code undrained}. */
+    /** Writes a node's own {@code drains}, and the other nodes' drains that were {@code undrained} there. */
     public static void write(LocalDrains own, ObjectNode node) {
         ArrayNode drains = node.putArray("drains");
         own.drains().all().forEach(drain -> write(drain, drains.addObject()));
@@ -66,7 +66,7 @@ public final class DrainJson {
                 .forEach(one -> write(one, undrained.addObject()));
     }
 
-    /** Writes which drain it is. */
+    /** Writes a drain's id. */
     public static ObjectNode write(DrainId id, ObjectNode node) {
         return node.put("target", id.target().toString())
                 .put("kind", id.target().kind().word())
@@ -74,7 +74,7 @@ public final class DrainJson {
                 .put("since", id.since().toString());
     }
 
-    /** Writes it; not by whom: whoever keeps it, keeps his own. */
+    /** Writes a drain without its node, since each node stores only its own drains. */
     static void write(Drain drain, ObjectNode node) {
         node.put("target", drain.target().toString())
                 .put("kind", drain.target().kind().word());

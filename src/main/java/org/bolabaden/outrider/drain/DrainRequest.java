@@ -9,12 +9,12 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.yaml.DurationText;
 
 /**
- * What an operator asks for when he drains something.
+ * An operator's request to drain something.
  *
- * @param reason what for; one line of 1 to 200 characters
- * @param time how long; 1 s to 365 days; empty: until it is taken back
- * @param forced whether it holds although nobody else can serve
- * @param movesPrimaries whether its primaries are moved away before, by a failover of their sentinels
+ * @param reason one line of 1 to 200 characters
+ * @param time how long, from 1 s to 365 days; empty means until it is undrained
+ * @param forced whether it holds even if no other backend can serve
+ * @param movesPrimaries whether its primaries are first moved away by a failover of their Sentinels
  */
 public record DrainRequest(Optional<String> reason, Optional<Duration> time, boolean forced, boolean movesPrimaries) {
     private static final int LONGEST_REASON = 200;
@@ -22,9 +22,9 @@ public record DrainRequest(Optional<String> reason, Optional<Duration> time, boo
     private static final Duration LONGEST = Duration.ofDays(365);
 
     /**
-     * The wish, looked at.
+     * Validates the request.
      *
-     * @throws IllegalArgumentException when a value is out of range; the message is for the operator
+     * @throws IllegalArgumentException if a value is out of range; the message is for the operator
      */
     public DrainRequest {
         reason = reason.map(String::strip).filter(text -> !text.isEmpty());
@@ -46,7 +46,7 @@ public record DrainRequest(Optional<String> reason, Optional<Duration> time, boo
         }
     }
 
-    /** The drain that comes of it now; one that goes on keeps its beginning. */
+    /** Creates the requested drain. If it replaces a running drain, it keeps that one's start time. */
     public Drain begin(DrainTarget target, NodeName by, Instant now, Optional<Drain> before) {
         Instant start = now.truncatedTo(ChronoUnit.MILLIS);
         return new Drain(target, reason, before.map(Drain::since).orElse(start), time.map(start::plus), forced, by);

@@ -4,16 +4,16 @@ import java.util.Set;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What operators said on other nodes, as far as is known. What this node made itself is not among it. Asked with each plan:
- * never blocks; any thread.
+ * The drains and undrains that operators made on other nodes, as far as they are known. It is asked for each plan, so
+ * it must never block, and any thread may call it.
  */
 public interface DrainSource {
-    /** The drains that they made, each with the node that made it ({@link Drain#by}); those that are over too. */
+    /** Returns the other nodes' drains, including expired ones, each with the node that made it ({@link Drain#by}). */
     Drains made();
 
-    /** The drains that they ended and did not make. */
+    /** Returns the drains that other nodes have ended but did not make. */
     Set<DrainId> revoked();
 
-    /** Whether all that this node made is known. */
+    /** Returns true if all drains that the given node made are known. */
     boolean isKnown(NodeName node);
 }

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Keeps what this node drains, on the disk too, and joins it with what is drained elsewhere. Safe for use by several
- * threads; what changes something writes a file, the rest never blocks.
+ * Keeps this node's drains in memory and on the disk, and merges them with the other nodes' drains. Safe for use by
+ * several threads. Methods that change drains write a file; the others never block.
  */
 public final class DrainStage {
     private final DrainFile file;
@@ -27,12 +27,12 @@ public final class DrainStage {
     private final Supplier<Duration> steps;
     private final Object changing = new Object();
     private final BackgroundWriter disk = new BackgroundWriter("drains-file");
-    // Written by whoever changes it; what is over may still be in it, until a plan looks.
+    // This node's drains, written under the lock "changing". Expired ones may remain until the next plan.
     private volatile TimedDrains held;
-    // Guarded by changing.
-    private final StateFile kept;
+    // The state file is guarded by the lock "changing".
+    private final StateFile stateFile;
 
-    /** A stage that knows what was drained before, with a clock that is never set. */
+    /** Creates the stage with the saved drains, assuming a clock that is never set. */
     public DrainStage(
             Path stateDirectory,
             NodeName self,
@@ -43,7 +43,7 @@ public final class DrainStage {
     }
 
     /**
-     * A stage that knows what was drained before.
+     * Creates the stage with the saved drains.
      *
      * @param steps how far the clock has been set forward so far: {@link ClockSteps}
      */
@@ -60,7 +60,7 @@ public final class DrainStage {
         this.others = others;
         this.events = events;
         this.clock = clock;
-        this.kept = new StateFile(events, "a restart now would not know what is drained");
+        this.stateFile = new StateFile(events, "a restart now would not know what is drained");
         this.held = new TimedDrains(read(), steps.get());
     }
 
@@ -82,7 +82,7 @@ public final class DrainStage {
         }
     }
 
-    /** All that is drained now, by whomever. Never blocks. */
+    /** Returns all drains in force, from this node and the others. Never blocks. */
     public Drains inForce() {
         return inForce(clock.instant());
     }
@@ -95,7 +95,7 @@ public final class DrainStage {
                 .at(now);
     }
 
-    /** The same, after those are ended whose time is over, and those that were ended elsewhere. */
+    /** Removes the local drains that have expired or were ended on another node, and returns the drains in force. */
     public Drains settle(Instant now) {
         if (isUnsettled(now)) {
             synchronized (changing) {
@@ -134,55 +134,56 @@ public final class DrainStage {
         return own().with(own().drains().at(now).without(elsewhere.revoked())).keeping(elsewhere);
     }
 
-    /** What operators said on this node. Never blocks. */
+    /** Returns the drains and undrains that operators made on this node. Never blocks. */
     public LocalDrains own() {
         return held.after(steps.get()).own();
     }
 
     /**
-     * Drains it from now on, or changes how; on the disk when it returns.
+     * Starts or changes the target's drain, and saves it before returning.
      *
-     * @throws DrainRefusedException when it would take what nothing is left for, and is not forced
+     * @throws DrainRefusedException if it is not forced and would take out a primary or a service's last healthy
+     *     backend
      */
-    public Drain add(DrainTarget target, DrainRequest wish, DrainImpact.World world) throws DrainRefusedException {
+    public Drain add(DrainTarget target, DrainRequest request, DrainImpact.World world) throws DrainRefusedException {
         synchronized (changing) {
             Instant now = clock.instant();
-            DrainImpact loss = DrainImpact.of(target, inForce(now), world);
-            if (!wish.forced() && !loss.isNothing()) {
-                throw new DrainRefusedException(target, loss);
+            DrainImpact impact = DrainImpact.of(target, inForce(now), world);
+            if (!request.forced() && !impact.isNothing()) {
+                throw new DrainRefusedException(target, impact);
             }
             Optional<Drain> before =
                     own().drains().at(now).without(others.get().revoked()).of(target);
-            Drain drain = wish.begin(target, self, now, before);
+            Drain drain = request.begin(target, self, now, before);
             keep(own().with(own().drains().with(drain)));
             tell(
                     "drain_started",
                     target,
                     target + " " + drain
                             + (before.isPresent() ? "; instead of: " + before.get() : "")
-                            + (loss.isNothing() ? "" : "; forced, although " + loss));
+                            + (impact.isNothing() ? "" : "; forced, although " + impact));
             return drain;
         }
     }
 
     /**
-     * For who moves the primaries away first, and shall not have moved them for a drain that is refused then.
+     * Checks a drain before its primaries are moved, so that they are not moved for a drain that is then refused.
      *
-     * @throws DrainRefusedException when it would take the last healthy backend of a service, and is not forced
+     * @throws DrainRefusedException if it would take the last healthy backend of a service, and is not forced
      */
-    public void refuseIfLast(DrainTarget target, DrainRequest wish, DrainImpact.World world)
+    public void refuseIfLast(DrainTarget target, DrainRequest request, DrainImpact.World world)
             throws DrainRefusedException {
-        DrainImpact loss =
+        DrainImpact impact =
                 DrainImpact.of(target, inForce(clock.instant()), world).withoutPrimaries();
-        if (!wish.forced() && !loss.isNothing()) {
-            throw new DrainRefusedException(target, loss);
+        if (!request.forced() && !impact.isNothing()) {
+            throw new DrainRefusedException(target, impact);
         }
     }
 
     /**
-     * Ends the drains of this target, whoever made them; a node that is out of reach hears of it when it is back.
+     * Ends the target's drains, on whichever node they were made. An unreachable node learns of it when it is back.
      *
-     * @return whether there was one
+     * @return true if the target was drained
      */
     public boolean remove(DrainTarget target) {
         synchronized (changing) {
@@ -207,14 +208,14 @@ public final class DrainStage {
 
     private void keep(LocalDrains next) {
         TimedDrains now = new TimedDrains(next, steps.get());
-        kept.write(() -> file.write(next));
+        stateFile.write(() -> file.write(next));
         held = now;
     }
 
-    /** Writes what the disk refused, if it did. */
+    /** Writes the drains again if the last write failed. */
     public void retryFailedWrite() {
         synchronized (changing) {
-            if (kept.isBehind()) {
+            if (stateFile.isBehind()) {
                 keep(own());
             }
         }

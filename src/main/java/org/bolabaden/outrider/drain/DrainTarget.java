@@ -12,19 +12,20 @@ import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 
-/** What a drain takes out. It need not be in the registry: what left it may come back, and is drained then. */
+/**
+ * The node, service or backend that a drain takes out. It need not be in the registry: a target that left it may come
+ * back, and is drained then.
+ */
 public sealed interface DrainTarget {
-    /** Characters of a wrong name that an error repeats. */
+    /** The most characters of a wrong name that an error message repeats. */
     int LONGEST_SHOWN = 100;
 
-    /** The kinds there are. */
     enum Kind implements Worded {
         NODE,
         SERVICE,
         BACKEND
     }
 
-    /** Which kind it is. */
     default Kind kind() {
         return switch (this) {
             case OfNode _ -> Kind.NODE;
@@ -33,7 +34,7 @@ public sealed interface DrainTarget {
         };
     }
 
-    /** Whether it takes this backend of that service out. */
+    /** Returns true if this target includes the given backend of the service. */
     default boolean covers(Service service, Backend backend) {
         return switch (this) {
             case OfNode of -> backend.node().equals(of.node);
@@ -53,7 +54,7 @@ public sealed interface DrainTarget {
                                 new OfBackend(new BackendId(name, backend.id().endpoint())))));
     }
 
-    /** The backends that it takes out, in the registry's order. */
+    /** Returns the backends that this target includes, in the registry's order. */
     default List<BackendId> among(Registry registry) {
         return registry.services().values().stream()
                 .flatMap(service -> service.backends().stream()
@@ -87,9 +88,9 @@ public sealed interface DrainTarget {
     }
 
     /**
-     * Reads what {@link Kind#word} and {@link Object#toString} wrote.
+     * Parses a target from the texts of {@link Kind#word} and {@link Object#toString}.
      *
-     * @throws IllegalArgumentException when it is no such kind, or not the name of one
+     * @throws IllegalArgumentException if the kind is unknown, or the name is invalid for it
      */
     static DrainTarget of(String kind, String name) {
         return switch (kind) {

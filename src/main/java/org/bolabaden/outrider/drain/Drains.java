@@ -14,9 +14,9 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Service;
 
 /**
- * Drains, by whomever: one a target and node that made it at the most. Immutable.
+ * A set of drains from any nodes, with at most one for each target and originating node. Immutable.
  *
- * @param all by target
+ * @param all the drains, sorted by target
  */
 public record Drains(List<Drain> all) {
     private static final int FEW = 32;
@@ -24,19 +24,19 @@ public record Drains(List<Drain> all) {
             Comparator.comparing(DrainTarget::kind).thenComparing(DrainTarget::toString);
     private static final Comparator<Drain> ORDER =
             Comparator.comparing(Drain::target, BY_TARGET).thenComparing(Drain::by);
-    // One that holds in spite of everything first, then the one that lasts, then the older.
+    // Ranks drains by strength: a forced drain wins, then the one that lasts longer, then the older.
     private static final Comparator<Drain> STRENGTH = Comparator.comparing(Drain::forced)
             .thenComparing(drain -> drain.until().orElse(Instant.MAX))
             .thenComparing(Drain::since, Comparator.reverseOrder());
 
-    /** Nothing is drained. Below the orders, which its making needs. */
+    /** The empty set of drains. Declared after the comparators, which the constructor uses. */
     public static final Drains NONE = new Drains(List.of());
 
     public Drains {
         all = all.stream().sorted(ORDER).toList();
     }
 
-    /** The same with this one, in the place of one of the same node for the same target. */
+    /** Returns a copy with this drain, which replaces any drain of the same node for the same target. */
     public Drains with(Drain drain) {
         List<Drain> more = new ArrayList<>(all);
         more.removeIf(
@@ -45,13 +45,13 @@ public record Drains(List<Drain> all) {
         return new Drains(more);
     }
 
-    /** The same without any for this target. */
+    /** Returns a copy without the drains of this target. */
     public Drains without(DrainTarget target) {
         return new Drains(
                 all.stream().filter(drain -> !drain.target().equals(target)).toList());
     }
 
-    /** The same without those that were ended so. */
+    /** Returns a copy without the revoked drains. */
     public Drains without(Set<DrainId> revoked) {
         return all.isEmpty() || revoked.isEmpty()
                 ? this
@@ -60,7 +60,7 @@ public record Drains(List<Drain> all) {
                         .toList());
     }
 
-    /** These, and others. */
+    /** Returns the union of these drains and the others. */
     public Drains and(Drains others) {
         Drains union = this;
         for (Drain drain : others.all) {
@@ -69,24 +69,24 @@ public record Drains(List<Drain> all) {
         return union;
     }
 
-    /** The same, each ending so much later. */
+    /** Returns a copy in which each drain ends later by the given time. */
     Drains later(Duration by) {
         return new Drains(all.stream().map(drain -> drain.later(by)).toList());
     }
 
-    /** Those whose time is not over at that instant. */
+    /** Returns the drains that have not expired at that instant. */
     public Drains at(Instant now) {
         return all.stream().noneMatch(drain -> drain.isOver(now))
                 ? this
                 : new Drains(all.stream().filter(drain -> !drain.isOver(now)).toList());
     }
 
-    /** Those whose time is over at that instant. */
+    /** Returns the drains that have expired at that instant. */
     public List<Drain> overAt(Instant now) {
         return all.stream().filter(drain -> drain.isOver(now)).toList();
     }
 
-    /** When the next of them ends by itself, after that instant; empty: none does. */
+    /** Returns when the next drain expires after that instant; empty if none does. */
     public Optional<Instant> nextEnd(Instant now) {
         return all.stream()
                 .flatMap(drain -> drain.until().stream())
@@ -94,14 +94,15 @@ public record Drains(List<Drain> all) {
                 .min(Comparator.naturalOrder());
     }
 
-    /** The one for this target; of several, the strongest. */
+    /** Returns the strongest drain of exactly this target, if there is one. */
     public Optional<Drain> of(DrainTarget target) {
         return all.stream().filter(drain -> drain.target().equals(target)).max(STRENGTH);
     }
 
-    /** The one that takes this backend out; of several, the strongest. Empty: none does. */
+    /** Returns the strongest drain that covers this backend, if there is one. */
     public Optional<Drain> covering(Service service, Backend backend) {
-        // Asked for each backend in each plan: among many it looks for the few targets that can cover it.
+        // This runs for each backend in each plan, so among many drains only the targets that can cover it are looked
+        // up.
         return all.isEmpty()
                 ? Optional.empty()
                 : (all.size() <= FEW

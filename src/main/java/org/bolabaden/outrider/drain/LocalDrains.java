@@ -7,26 +7,29 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What operators said on this node. Immutable.
+ * The drains and undrains that operators made on one node. Immutable.
  *
- * @param drains those that were made here
- * @param revoked those made elsewhere that were ended here
- * @param clock which one the ends of the drains go by
+ * @param drains the drains that were made there
+ * @param revoked the other nodes' drains that were ended there
+ * @param clock the clock that the drains' ends refer to
  */
 public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainClock clock) {
-    /** Nothing was said. */
+    /** The state of a node without drains or undrains. */
     public static final LocalDrains NONE = new LocalDrains(Drains.NONE, Set.of());
 
     public LocalDrains {
         revoked = Set.copyOf(revoked);
     }
 
-    /** Those that go by this node's clock. */
+    /** Creates local drains whose ends refer to this node's clock. */
     public LocalDrains(Drains drains, Set<DrainId> revoked) {
         this(drains, revoked, DrainClock.OURS);
     }
 
-    /** The same as peers are told it: with the time, if a drain has an end. Without one, the report does not change each second. */
+    /**
+     * Returns the drains as they are sent to peers. The present time is added only if a drain has an end, so that the
+     * report otherwise does not change each second.
+     */
     public LocalDrains toldAt(Instant now) {
         return drains.all().stream().anyMatch(drain -> drain.until().isPresent())
                 ? new LocalDrains(drains, revoked, DrainClock.showing(now.truncatedTo(ChronoUnit.SECONDS)))
@@ -34,9 +37,9 @@ public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainClock clock)
     }
 
     /**
-     * What a peer told, with the ends by this node's clock.
+     * Converts a peer's drains so that their ends refer to this node's clock.
      *
-     * @param earlier what this method made of the peer's last report
+     * @param earlier this method's result for the peer's previous report
      */
     public LocalDrains heardAt(Instant now, LocalDrains earlier) {
         if (clock.shown().isEmpty()) {
@@ -46,19 +49,19 @@ public record LocalDrains(Drains drains, Set<DrainId> revoked, DrainClock clock)
         return new LocalDrains(drains.later(here.moved()), revoked, here);
     }
 
-    /** The same, with these drains. */
+    /** Returns a copy with these drains instead. */
     public LocalDrains with(Drains others) {
         return new LocalDrains(others, revoked);
     }
 
-    /** The same, with this one too. */
+    /** Returns a copy that also revokes the given drain. */
     public LocalDrains and(DrainId revocation) {
         Set<DrainId> more = new HashSet<>(revoked);
         more.add(revocation);
         return new LocalDrains(drains, more);
     }
 
-    /** The same, with those revocations alone that still have something to end. */
+    /** Returns a copy without the revocations whose drain is known to be gone. */
     public LocalDrains keeping(DrainSource elsewhere) {
         return revoked.isEmpty()
                 ? this

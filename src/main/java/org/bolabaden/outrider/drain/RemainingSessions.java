@@ -3,13 +3,13 @@ package org.bolabaden.outrider.drain;
 import java.util.Optional;
 
 /**
- * What is left of a drain on one node.
+ * The traffic that a drain's backends still have on one node.
  *
- * @param sessions how many its HAProxy still has open there; empty: it does not tell
- * @param serving whether new ones still go there: nobody else can serve, or HAProxy was not told yet
+ * @param sessions how many sessions its HAProxy still has open to them; empty if it does not tell
+ * @param serving whether they still get new sessions, because no other backend can serve or HAProxy was not told yet
  */
 public record RemainingSessions(Optional<Long> sessions, boolean serving) {
-    /** The same with at least as many sessions, as a number with one digit before its zeros. */
+    /** Returns a copy with the number of sessions rounded up to one significant digit. */
     public RemainingSessions rounded() {
         return new RemainingSessions(sessions.map(RemainingSessions::rounded), serving);
     }

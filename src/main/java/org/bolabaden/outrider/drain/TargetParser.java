@@ -20,24 +20,24 @@ import org.bolabaden.outrider.registry.yaml.NearestName;
  * Finds what an operator means by {@code NODE}, {@code SERVICE} or {@code SERVICE/HOST:PORT}. Case does not matter, an
  * alias stands for its service, and the first part of a node's name for the node while no other has the same.
  *
- * @param registry where it is looked for
- * @param kind the only kind that is looked for; empty: each
+ * @param registry where the target is looked for
+ * @param kind the only kind that is looked for; empty for all kinds
  */
 public record TargetParser(Registry registry, Optional<DrainTarget.Kind> kind) {
 
-    /** What came of it. */
+    /** The result of looking for a drain's target. */
     public sealed interface Result {}
 
-    /** This. */
+    /** Exactly one target has that name. */
     public record Found(DrainTarget target) implements Result {}
 
-    /** Nothing has that name; the message says what there is. */
+    /** No target has that name; the message says which names exist. */
     public record Unknown(String message) implements Result {}
 
-    /** More than one thing has it; the message says how to tell them apart. */
+    /** Several targets have that name; the message says how to tell them apart. */
     public record Ambiguous(String message) implements Result {}
 
-    /** Looks for it among what is drained and what the registry lists. */
+    /** Looks for the target among the drains first, and then in the registry. */
     public Result find(String text, Drains drains) {
         List<DrainTarget> drained = drains.all().stream()
                 .map(Drain::target)
@@ -47,7 +47,7 @@ public record TargetParser(Registry registry, Optional<DrainTarget.Kind> kind) {
         return drained.size() == 1 ? new Found(drained.getFirst()) : find(text);
     }
 
-    /** Looks for it in the registry. */
+    /** Looks for the target in the registry. */
     public Result find(String text) {
         List<DrainTarget> named = Stream.of(backends(text), nodes(text), services(text))
                 .flatMap(List::stream)
@@ -64,11 +64,11 @@ public record TargetParser(Registry registry, Optional<DrainTarget.Kind> kind) {
             case 1 -> new Found(found.getFirst());
             default ->
                 new Ambiguous(
-                        "'" + shown(text) + "' is " + told(found) + ": say which, with kind=node or kind=service");
+                        "'" + shown(text) + "' is " + describe(found) + ": say which, with kind=node or kind=service");
         };
     }
 
-    /** That no service has that name, and which one may be meant. */
+    /** Returns the message that no service has this name, with a suggestion. */
     public static String noService(String text, Registry registry) {
         return "no service or alias '" + shown(text) + "' in the registry"
                 + suggestion(text, serviceNames(registry)).orElse("");
@@ -78,7 +78,10 @@ public record TargetParser(Registry registry, Optional<DrainTarget.Kind> kind) {
         return registry.services().keySet().stream().map(ServiceName::value);
     }
 
-    /** By the part before the first dot: what follows is the same in most names, and would make all of them near. */
+    /**
+     * Suggests a similar name by its first label, since the rest is the same in most names and would make all seem
+     * near.
+     */
     private static Optional<String> suggestion(String text, Stream<String> names) {
         Map<String, List<String>> byLabel = names.filter(name -> !HostName.isAddress(name))
                 .collect(Collectors.groupingBy(name -> name.split("\\.", 2)[0], TreeMap::new, Collectors.toList()));
@@ -143,7 +146,7 @@ public record TargetParser(Registry registry, Optional<DrainTarget.Kind> kind) {
         return String.join(", ", names().stream().map(NodeName::value).toList());
     }
 
-    private static String told(List<DrainTarget> found) {
+    private static String describe(List<DrainTarget> found) {
         return found.stream()
                 .map(target -> "the " + target.kind().word() + " " + target)
                 .collect(Collectors.joining(" and "));

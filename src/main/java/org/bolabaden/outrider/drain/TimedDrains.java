@@ -3,12 +3,12 @@ package org.bolabaden.outrider.drain;
 import java.time.Duration;
 
 /**
- * This node's drains.
+ * This node's drains, with the clock offset to which their ends refer.
  *
- * @param steps how far the clock had been set when their ends were right
+ * @param steps how far the clock had been set when the ends were computed
  */
 record TimedDrains(LocalDrains own, Duration steps) {
-    /** The same after the clock was set: the ends move with it, so that each drain lasts as long as it was asked to. */
+    /** Shifts the drains' ends after the clock was set, so that each drain lasts as long as was asked for. */
     TimedDrains after(Duration now) {
         Duration step = now.minus(steps);
         return DrainClock.isNegligible(step)

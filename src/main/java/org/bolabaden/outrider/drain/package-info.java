@@ -1,7 +1,8 @@
 /**
- * Whom operators have taken out. In come their wishes and what other nodes made; out go
- * {@link org.bolabaden.outrider.drain.Drains}, an immutable set, to the plan. Everything but
- * {@link org.bolabaden.outrider.drain.DrainFile} is pure: no clock. Nothing here decides who serves instead.
+ * The nodes, services and backends that operators have drained. In come operators' requests and the other nodes'
+ * drains. Out goes an immutable set of {@link org.bolabaden.outrider.drain.Drains} for the plan. The rules are pure;
+ * {@link org.bolabaden.outrider.drain.DrainStage} has the clock and the file. Nothing here decides which backends serve
+ * instead.
  */
 @NullMarked
 package org.bolabaden.outrider.drain;
