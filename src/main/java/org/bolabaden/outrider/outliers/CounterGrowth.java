@@ -12,8 +12,8 @@ import org.bolabaden.outrider.observe.ResponseCounts;
 /**
  * Turns the readings of one proxy's counters into what has happened since the reading before. Time is an argument.
  *
- * <p>HAProxy does not count a hanging request before its own timeout, a minute later. So the requests that have waited through all readings
- * of the last two seconds count as unanswered, until their answers come.
+ * <p>HAProxy does not count a hanging request before its own timeout, a minute later. So the requests that have waited
+ * through all readings of the last two seconds count as unanswered, until their answers come.
  *
  * @param <K> what the proxy counts by
  */

@@ -8,23 +8,23 @@ import java.util.Set;
 import org.bolabaden.outrider.registry.BackendId;
 
 /**
- * That visitors of a service get errors, and no twin does better.
+ * The finding that a service's visitors get errors, and no twin backend does better.
  *
  * @param whole true if most requests fail and Outrider's own request for the front page does too
- * @param evidence for people
+ * @param evidence the explanation for operators
  */
 record FailingSite(boolean whole, String evidence) {
-    // The comparisons of twins come first.
+    // A site counts as failing only after this time, so that the comparison of twins can blame one backend first.
     private static final Duration LASTING = Duration.ofSeconds(3);
     private static final Duration REMEMBERED = Duration.ofSeconds(30);
     private static final int LATEST = 20;
     private static final int FAILURES_NEEDED = 5;
-    // Fewer may be one visitor's uploads.
+    // Fewer unanswered requests than this may be one visitor's uploads.
     private static final int UNANSWERED_NEEDED = 10;
 
     /**
-     * Judges the latest requests. Requests without an answer may be long polls or uploads, so they count only if the front page fails
-     * too, or if they are three quarters of all.
+     * Judges the latest requests. Requests without an answer may be long polls or uploads, so they count only if the
+     * front page fails too, or if they are three quarters of all.
      *
      * @param since when the results became suspicious
      */

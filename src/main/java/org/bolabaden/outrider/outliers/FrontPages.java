@@ -27,7 +27,8 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.StatusRanges;
 
 /**
- * How the backends of one service answered Outrider's own requests for the front page. No visitor has a say in these requests.
+ * How the backends of one service answered Outrider's own requests for the front page. No visitor has a say in these
+ * requests.
  *
  * @param asked when the requests were sent
  * @param failing how each backend failed that failed every request
@@ -37,17 +38,18 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
     static final FrontPages NOT_ASKED = new FrontPages(Instant.MIN, Map.of(), Set.of());
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    // A page that is slow everywhere must not eject the twin that is a little slower.
+    // A twin counts as better only if it answers this fast, so that a page that is slow everywhere ejects no backend.
     private static final long PROMPT_NANOS = TIMEOUT.dividedBy(2).toNanos();
-    // A page that fails now and then everywhere seldom fails three times at one twin and never at the other.
+    // Each twin gets three requests: a page that fails at times everywhere seldom fails thrice at one and never at
+    // another.
     private static final int REQUESTS_EACH = 3;
 
-    /** How the backend failed, if one of those twins did not. */
+    /** Returns how the backend failed the front page, if one of the twins served it promptly. */
     Optional<String> against(BackendId backend, Set<BackendId> twins) {
         return Optional.ofNullable(failing.get(backend)).filter(_ -> !Collections.disjoint(prompt, twins));
     }
 
-    /** Asks all the twins at once. */
+    /** Requests the front page from all twins at once. */
     static CompletableFuture<FrontPages> ask(
             Twins twins, Function<Backend, CompletionStage<ProbeResult>> prober, Instant now) {
         Map<BackendId, List<CompletableFuture<ProbeResult>>> asked = new HashMap<>();
@@ -89,7 +91,10 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
         return new FrontPages(at, failing, prompt);
     }
 
-    /** Any other failure, such as a refused connection or a certificate, is for the backend's own check to judge. */
+    /**
+     * Returns true for a 5xx, a timeout or a reset. Other failures, such as a refusal or a bad certificate, are left to
+     * the backend's own check.
+     */
     private static boolean isFailure(ProbeResult result) {
         return result.status() >= 500
                 || result.failure()
@@ -99,7 +104,9 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
                         .isPresent();
     }
 
-    /** The engine has one check for each name of a backend, so every request gets a name of its own. */
+    /**
+     * Returns a unique service name for one request, since the probe engine runs only one check for each backend id.
+     */
     private static ServiceName unscheduled(Service service, int number) {
         return new ServiceName("front-page-" + number + "-"
                 + Integer.toHexString(service.name().hashCode()));

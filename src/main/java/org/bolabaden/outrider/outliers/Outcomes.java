@@ -4,7 +4,8 @@ package org.bolabaden.outrider.outliers;
  * What became of some visitors' requests.
  *
  * @param failed requests that ended with an error
- * @param unanswered requests that visitors gave up or still wait for; a late answer takes one back, so a short span can have fewer than 0
+ * @param unanswered requests that visitors gave up or still wait for; a late answer takes one back, so a short span can
+ *     have fewer than 0
  */
 record Outcomes(long answered, long failed, long unanswered) {
     static final Outcomes NONE = new Outcomes(0, 0, 0);

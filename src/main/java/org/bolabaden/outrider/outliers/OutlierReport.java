@@ -20,12 +20,12 @@ import org.bolabaden.outrider.plan.Outliers;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.ServiceName;
 
-/** What outlier detection holds at one moment, and how plans, events and {@code status} say it. Pure. */
+/** The findings of outlier detection at one moment, and their form for plans, events and {@code status}. Pure. */
 record OutlierReport(
         Map<BackendId, Suspicion> suspicions, Map<ServiceName, FailingSite> failing, Set<ServiceName> countedApart) {
     static final OutlierReport NOTHING = new OutlierReport(Map.of(), Map.of(), Set.of());
 
-    // A suspicion that ends sooner was about errors in the requests, or about a backend that died.
+    // A trial is shown only after this time. One that ends sooner was about bad requests, or about a backend that died.
     private static final Duration WORTH_TELLING = Duration.ofSeconds(3);
 
     static OutlierReport of(Map<ServiceName, ServiceWatch> watches, Instant now) {
@@ -94,7 +94,7 @@ record OutlierReport(
     /**
      * The causes for {@code status}.
      *
-     * @param watchTime now, by the clock of the watches
+     * @param watchTime the present time by the watches' monotonic clock
      */
     List<Cause> causes(Instant now, Instant watchTime) {
         List<Cause> causes = new ArrayList<>();

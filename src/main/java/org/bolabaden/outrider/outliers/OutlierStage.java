@@ -35,7 +35,10 @@ import org.bolabaden.outrider.registry.Stage;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at the proxies' counters once a second on a thread of its own, and keeps a {@link ServiceWatch} for each site that has visitors. */
+/**
+ * Looks at the proxies' counters once a second on a thread of its own, and keeps a {@link ServiceWatch} for each site
+ * that has visitors.
+ */
 public final class OutlierStage implements Stage, CauseSource {
     private static final Duration PACE = Duration.ofSeconds(1);
 
@@ -51,11 +54,11 @@ public final class OutlierStage implements Stage, CauseSource {
     private volatile OutlierReport report = OutlierReport.NOTHING;
 
     /**
-     * What it reads. None of these may block.
+     * The sources that the outlier stage reads. None of these may block.
      *
      * @param haproxy the latest counters of HAProxy's servers; empty: there are none
      * @param traefik the latest counters of Traefik's services, by their full names
-     * @param routers what Traefik has from elsewhere
+     * @param routers Traefik's configuration from other providers
      * @param prober makes one check
      */
     public record Inputs(
@@ -67,7 +70,7 @@ public final class OutlierStage implements Stage, CauseSource {
             Supplier<Optional<TraefikConfig>> routers,
             Function<Backend, CompletionStage<ProbeResult>> prober) {}
 
-    /** The second argument is run when {@link #outliers()} has changed. */
+    /** Creates the stage. It runs {@code replan} whenever {@link #outliers()} has changed. */
     public OutlierStage(Inputs inputs, Runnable replan, EventSink events) {
         this.inputs = inputs;
         this.replan = replan;
@@ -91,7 +94,7 @@ public final class OutlierStage implements Stage, CauseSource {
         enabled = running.settings().healthChecks().passive();
     }
 
-    /** A jump of the wall clock must neither end nor prolong an ejection. */
+    /** Returns a monotonic time, since a jump of the wall clock must neither end nor prolong an ejection. */
     private static Instant watchTime() {
         return Instant.EPOCH.plusNanos(System.nanoTime());
     }
@@ -156,7 +159,7 @@ public final class OutlierStage implements Stage, CauseSource {
                         .orElse(event)));
     }
 
-    /** What the next plan has to take into account. */
+    /** Returns the ejections and trials that the next plan must apply. */
     public Outliers outliers() {
         return report.forPlan();
     }
@@ -166,7 +169,7 @@ public final class OutlierStage implements Stage, CauseSource {
         return report.causes(now, watchTime());
     }
 
-    /** Adds the gauges, which have a series only for what is wrong. */
+    /** Adds the gauges, which have series only for ejected backends and failing services. */
     public void register(SampledMeters meters) {
         meters.gauges(
                 "outrider.backend.ejected",

@@ -14,7 +14,7 @@ final class RecentOutcomes {
 
     private final Deque<Sample> newestFirst = new ArrayDeque<>();
 
-    /** The backends are several where Traefik has counted them together. */
+    /** The outcomes from one reading. It has several backends if Traefik has counted them together. */
     private record Sample(Instant at, Set<BackendId> backends, Outcomes outcomes) {}
 
     void add(Instant now, Set<BackendId> backends, Outcomes outcomes) {
@@ -31,7 +31,10 @@ final class RecentOutcomes {
         return newestFirst.isEmpty();
     }
 
-    /** The latest readings of those backends that together hold at least that many requests, or all if there are fewer. */
+    /**
+     * Sums the backends' latest readings until they hold at least that many requests, or all readings if there are
+     * fewer.
+     */
     Outcomes latest(int requests, Set<BackendId> backends) {
         Outcomes sum = Outcomes.NONE;
         Instant reading = Instant.MAX;
@@ -47,7 +50,7 @@ final class RecentOutcomes {
         return sum;
     }
 
-    /** What was read of those backends after that time. */
+    /** Sums the backends' readings after that time. */
     Outcomes since(Instant time, Set<BackendId> backends) {
         return newestFirst.stream()
                 .takeWhile(sample -> sample.at().isAfter(time))

@@ -15,18 +15,20 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the backends of one service that fail visitors while a twin does not. Time is an argument, and nothing here does I/O.
+ * Finds the backends of one service that fail visitors while a twin does not. Time is an argument, and nothing here
+ * does I/O.
  *
- * <p>Counters alone prove nothing: one visitor can ask for a page that fails everywhere, and round robin, a cookie or a local backend can
- * bring all these requests to one twin. So failures only raise a suspicion, and one of two comparisons has to confirm it:
+ * <p>Counters alone prove nothing: one visitor can ask for a page that fails everywhere, and round robin, a cookie or a
+ * local backend can bring all these requests to one twin. So failures only raise a suspicion, and one of two
+ * comparisons has to confirm it:
  *
  * <ol>
  *   <li>Outrider asks every twin for the {@linkplain FrontPages front page}, and only the suspect fails.
- *   <li>In a {@link Trial} the twins get nearly all requests. Errors that lie in the requests follow them, and the suspect is cleared.
- *       Errors that lie in the suspect stay there.
+ *   <li>In a {@link Trial} the twins get nearly all requests. Errors that lie in the requests follow them, and the
+ *       suspect is cleared. Errors that lie in the suspect stay there.
  * </ol>
  *
- * An ejected backend is tried again by the comparison that ejected it.
+ * <p>An ejected backend is tried again by the comparison that ejected it.
  */
 final class ServiceWatch {
     static final double SUSPICIOUS_SHARE = 0.25;
@@ -40,7 +42,7 @@ final class ServiceWatch {
     private static final Duration BETWEEN_FRONT_PAGES = Duration.ofSeconds(5);
     private static final Duration BETWEEN_VAIN_TRIALS = Duration.ofMinutes(1);
     private static final Duration HURRY = Duration.ofSeconds(20);
-    // Each change of this costs Traefik a reload.
+    // Traefik counts each server separately for at least this long, since every switch costs it a reload.
     private static final Duration COUNTED_APART = Duration.ofMinutes(10);
 
     private final RecentOutcomes recent = new RecentOutcomes();
@@ -53,7 +55,7 @@ final class ServiceWatch {
     private boolean wantsFrontPages;
     private Optional<FailingSite> failing = Optional.empty();
 
-    /** Takes what the counters have grown by. */
+    /** Records by how much the backends' counters have grown. */
     void count(Instant now, Set<BackendId> backends, Outcomes outcomes) {
         recent.add(now, backends, outcomes);
     }
@@ -62,7 +64,7 @@ final class ServiceWatch {
         pages = answers;
     }
 
-    /** Decides by all that was counted and taken so far. */
+    /** Updates the suspicions from the outcomes and front pages recorded so far. */
     void judge(Twins twins, Instant now) {
         forgetWhatChecksExplain(twins, now);
         Set<BackendId> serving = serving(twins);
@@ -99,7 +101,7 @@ final class ServiceWatch {
         recent.forget(now, lastDown.keySet());
         suspicions.keySet().retainAll(up);
         if (suspicions.keySet().containsAll(up)) {
-            // No twin is left that does better.
+            // All backends that are up are under suspicion, so no twin does better.
             suspicions.clear();
         }
     }
@@ -204,7 +206,7 @@ final class ServiceWatch {
         return wantsFrontPages;
     }
 
-    /** Returns true while a suspicion is new, so that each second costs visitors. */
+    /** Returns true while a suspicion is new, when every second of delay costs visitors' requests. */
     boolean isInAHurry(Instant now) {
         return suspiciousSince.filter(since -> now.isBefore(since.plus(HURRY))).isPresent();
     }
@@ -213,7 +215,7 @@ final class ServiceWatch {
         return now.isBefore(apartUntil);
     }
 
-    /** Returns true if it holds nothing that a new watch would not. */
+    /** Returns true if the watch holds no state, and so can be dropped. */
     boolean isIdle(Instant now) {
         return recent.isEmpty() && suspicions.isEmpty() && lastDown.isEmpty() && !isCountedApart(now);
     }

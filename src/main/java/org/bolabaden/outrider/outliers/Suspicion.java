@@ -3,28 +3,31 @@ package org.bolabaden.outrider.outliers;
 import java.time.Duration;
 import java.time.Instant;
 
-/** What visitors' results have brought on a backend that is not simply trusted. */
+/** The state of a backend that is distrusted because visitors' requests failed there. */
 sealed interface Suspicion {
-    /** Why, for people. */
+    /** Returns the reason for the suspicion, for operators. */
     String evidence();
 
-    /** How often it has been ejected since it was last trusted. */
+    /** Returns how often the backend has been ejected since it was last trusted. */
     int ejections();
 
     /**
-     * It gets a small share of the requests, so that its results can be compared with its twins'.
+     * The backend gets a small share of the requests, so that its results can be compared with its twins'.
      *
      * @param suspected when the service's results became suspicious
      */
     record Trial(Instant suspected, Instant since, int ejections, String evidence) implements Suspicion {
         private static final int FAILURES_NEEDED = 4;
         private static final int REQUESTS_NEEDED = 10;
-        // A visitor whose failing requests all meet the suspect gets a twelfth of his requests there. With a quarter of
-        // them
-        // failing, the twins still fail at more than an eighth of the suspect's rate.
+        // The suspect must fail this many times as often as its twins. In a trial it gets a twelfth of a visitor's
+        // requests; if a quarter of those requests are bad in themselves, the twins still fail at more than an eighth
+        // of its rate.
         private static final int TIMES_WORSE = 8;
 
-        /** The twins must have had most of the requests. Otherwise the weights are not in force, or visitors choose their backend. */
+        /**
+         * Returns true if the suspect fails far more often than its twins. The twins must have had most of the
+         * requests; otherwise the weights are not in force, or visitors choose their backend.
+         */
         static boolean convicts(Outcomes suspect, Outcomes twins) {
             return suspect.bad() >= FAILURES_NEEDED
                     && suspect.badShare() >= ServiceWatch.SUSPICIOUS_SHARE
@@ -44,7 +47,7 @@ sealed interface Suspicion {
     }
 
     /**
-     * It gets no requests while a twin is up.
+     * The backend gets no requests while a twin is up.
      *
      * @param byFrontPage true if Outrider's own request fails there, so that no visitor is needed to try it again
      */
@@ -52,7 +55,10 @@ sealed interface Suspicion {
         private static final Duration FIRST_TERM = Duration.ofSeconds(10);
         private static final int MOST_DOUBLINGS = 5;
 
-        /** When it is tried again. A trial costs visitors some requests, so each failed one doubles the time. */
+        /**
+         * Returns when the backend is tried again. A trial costs visitors some requests, so each failed one doubles the
+         * time.
+         */
         Instant end(boolean twinsFailToo) {
             int doublings = byFrontPage || twinsFailToo ? 0 : Math.min(ejections - 1, MOST_DOUBLINGS);
             return since.plus(FIRST_TERM.multipliedBy(1L << doublings));

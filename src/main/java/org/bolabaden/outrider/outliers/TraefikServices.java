@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells which backends stand behind a service in Traefik's metrics. Pure. */
 final class TraefikServices {
-    // builtin:traefik-http names them SERVICE[:POOL][:hosts|:edges][:at:SERVER], and SERVICE[:http][:at:SERVER] for
-    // another node's.
+    // builtin:traefik-http names Traefik's services SERVICE[:POOL][:hosts|:edges][:at:SERVER], and those of another
+    // node SERVICE[:http][:at:SERVER].
     private static final String PROVIDER = "@file";
     private static final String AT = ":at:";
 
@@ -30,7 +30,7 @@ final class TraefikServices {
     private final Optional<TraefikConfig> traefik;
     private @Nullable Map<String, List<BackendId>> containers;
 
-    /** The configuration tells the services of this node's own containers. */
+    /** Creates the mapping. Traefik's configuration supplies the services of this node's own containers. */
     TraefikServices(Plan plan, Optional<TraefikConfig> traefik) {
         this.plan = plan;
         this.traefik = traefik;
@@ -71,7 +71,7 @@ final class TraefikServices {
         }
     }
 
-    /** HAProxy counts each server of a hop's pool, and Outrider reads the pool of the first leg. */
+    /** Returns true for the pool of a PROXY hop's first leg, whose servers Outrider counts through HAProxy instead. */
     private static boolean isCountedByHaproxy(Service service, List<String> parts) {
         return !parts.contains("http")
                 && service.route()
@@ -109,7 +109,10 @@ final class TraefikServices {
         }
     }
 
-    /** Traefik counts at the load balancers alone. A mirror's responses reach no visitor. */
+    /**
+     * Returns the service and its children, since Traefik counts only at load balancers. Mirrors are left out: their
+     * responses reach no visitor.
+     */
     private static Stream<String> withChildren(TraefikConfig.Routing http, String name) {
         return Stream.concat(
                 Stream.of(name),

@@ -17,11 +17,13 @@ import org.bolabaden.outrider.registry.Service;
 /**
  * The backends of one service that may serve as far as checks and drains go.
  *
- * @param up those backends
+ * @param up the backends that may serve
  * @param doubted those of them whose last check failed, so that the checks are about to decide
  */
 record Twins(Service service, List<Backend> up, Set<BackendId> doubted) {
-    /** The twins of a planned service. The plan has an ejected backend as held, so its own checks tell whether it is up. */
+    /**
+     * The twins of a planned service. The plan has an ejected backend as held, so its own checks tell whether it is up.
+     */
     static Twins of(ServicePlan plan, Function<BackendId, Optional<BackendHealth>> health) {
         List<Backend> up = plan.servers().stream()
                 .filter(server -> server.admin() == ServerPlan.Admin.READY
@@ -46,7 +48,9 @@ record Twins(Service service, List<Backend> up, Set<BackendId> doubted) {
         return up.stream().map(Backend::id).collect(Collectors.toSet());
     }
 
-    /** Returns true if weights alone decide which backend gets a request, and neither a cookie nor the open connections. */
+    /**
+     * Returns true if weights alone decide which backend gets a request, and neither a cookie nor the open connections.
+     */
     boolean goByWeight() {
         return service.balance() == Balance.ROUNDROBIN
                 && !service.site().sticky()
@@ -54,8 +58,9 @@ record Twins(Service service, List<Backend> up, Set<BackendId> doubted) {
     }
 
     /**
-     * Returns true if the backend divides its requests by weight with one of those twins. A local backend does not with the peers that
-     * stand by for it, and a container that has its own router in this node's Traefik does not with any twin.
+     * Returns true if the backend divides its requests by weight with one of those twins. A local backend does not with
+     * the peers that stand by for it, and a container that has its own router in this node's Traefik does not with any
+     * twin.
      */
     boolean sharesRequests(Backend backend, Set<BackendId> twins) {
         List<Backend> others =
