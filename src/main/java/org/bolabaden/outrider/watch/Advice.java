@@ -2,21 +2,21 @@ package org.bolabaden.outrider.watch;
 
 import org.bolabaden.outrider.probe.FailureReason;
 
-/** What the signs say of a name whose check is due. */
+/** What the checks of edges and ports say about a discovered name whose own check is due. */
 sealed interface Advice {
     Advice WELL = new Well();
     Advice GONE = new Gone();
     Advice ASK = new Ask();
 
-    /** Nothing speaks against the container. */
+    /** Nothing suggests that the container has a problem. */
     record Well() implements Advice {}
 
-    /** Its owner has it no longer. */
+    /** The node that owned the container no longer has it. */
     record Gone() implements Advice {}
 
-    /** Only a request can tell. */
+    /** Only a request to the container can tell its health. */
     record Ask() implements Advice {}
 
-    /** It is dead, and a request would be slow to show that, or would get a login's answer. */
+    /** The container is dead, and a request would be slow to show that, or would be answered by a login. */
     record Dead(FailureReason why) implements Advice {}
 }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Makes all checks with the same period due at the same instant: to wake up for a check costs more than the check. Pure.
+ * Makes all checks with the same period due at the same instant: waking up for a check costs more than the check. Pure.
  *
  * @param phase in milliseconds, different on each node
  */

@@ -19,24 +19,28 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * Looks at the certificates of names that are not asked. They would otherwise keep the certificate of their first check. A handshake
- * costs as much as thirty checks of a way, so the names behind an edge take turns. Not thread-safe.
+ * Watches the certificates of discovered names that get no requests from us, which would otherwise keep the certificate
+ * of their first check. A handshake costs as much as thirty checks of an edge, so the names behind an edge take turns.
+ * Not thread-safe.
  */
 final class CertificateRounds {
     private static final ServiceName SERVICE = new ServiceName("certificate.outrider.invalid");
-    // Half a minute with the default interval.
+    // Every fifteenth check of an edge adds a handshake, which is every half minute with the default interval.
     private static final int EVERY = 15;
 
-    private final Map<Endpoint, Long> knocks = new HashMap<>();
+    private final Map<Endpoint, Long> edgeChecks = new HashMap<>();
     private final HealthTracker health;
 
     CertificateRounds(HealthTracker health) {
         this.health = health;
     }
 
-    /** The way to that edge has passed a check. If a certificate is not the known one, all names that had it are asked. */
+    /**
+     * Counts a passed check of the edge, and at times fetches one name's certificate. If it has changed, all names that
+     * had the old one are checked.
+     */
     void passed(Endpoint edge, List<WatchedBackend> names, ProbeEngine engine) {
-        long count = knocks.merge(edge, 1L, Long::sum);
+        long count = edgeChecks.merge(edge, 1L, Long::sum);
         if (count % EVERY != 0 || names.isEmpty()) {
             return;
         }

@@ -29,9 +29,13 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Stage;
 import org.jspecify.annotations.Nullable;
 
-/** Stands between the checks and their judge. Results of written checks pass straight through. Safe for use by several threads. */
+/**
+ * Sits between the probe engine and the health tracker, and spares discovered containers their requests. Results of
+ * checks from the registry's files pass straight through. Safe for use by several threads.
+ */
 public final class ContainerWatch implements ProbeListener, Stage {
-    // A repeated result only keeps the latency and the penalty for flapping up to date: news do not wait for it.
+    // A result is repeated only every fifth interval, just to update latency and flap penalty; changes do not wait for
+    // it.
     private static final int RESTING_INTERVALS = 5;
 
     private final DiscoveryStage discovery;
@@ -50,10 +54,10 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private Runnable publisher = () -> {};
     private List<WatchedBackend> followed = List.of();
     private Map<BackendId, WatchedBackend> names = Map.of();
-    private Map<NodeName, Set<String>> words = Map.of();
+    private Map<NodeName, Set<String>> vouchedByNode = Map.of();
 
     /**
-     * Watches nothing yet.
+     * Creates a watch without containers.
      *
      * @param judge takes the results of the registry's backends
      * @param counts counts the checks that were really made
@@ -67,20 +71,22 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     /**
-     * To be called before the start.
+     * Wires the watch; call this before it starts.
      *
      * @param vouchedByPeers the routes that each other node vouches for
-     * @param told is run when this node vouches for others than before
+     * @param onVouchedChange is run when the routes that this node vouches for have changed
      */
     public synchronized void connect(
-            ProbeEngine checks, Supplier<Map<NodeName, Set<String>>> vouchedByPeers, Runnable told) {
+            ProbeEngine checks, Supplier<Map<NodeName, Set<String>>> vouchedByPeers, Runnable onVouchedChange) {
         engine = checks;
         peers = vouchedByPeers;
-        publisher = told;
+        publisher = onVouchedChange;
         discovery.onWatched(this::follow);
     }
 
-    /** After the engine, which must know a new name before it can check it soon. */
+    /**
+     * Applies a new configuration. It must run after the probe engine's, which has to know a new name to check it soon.
+     */
     @Override
     public synchronized void configure(Configuration running) {
         looks = new Looks(Objects.requireNonNull(engine), running.settings().healthChecks());
@@ -119,33 +125,33 @@ public final class ContainerWatch implements ProbeListener, Stage {
         }
     }
 
-    /** A peer has said something else, or has fallen silent. */
+    /** Rechecks the names whose owner has started or stopped vouching for them, or has fallen silent. */
     public synchronized void heard() {
-        Map<NodeName, Set<String>> before = words;
-        words = peers.get();
+        Map<NodeName, Set<String>> before = vouchedByNode;
+        vouchedByNode = peers.get();
         if (looks != null) {
             looks.suspect(followed.stream()
-                    .filter(name -> isIn(before, name) && !isIn(words, name))
+                    .filter(name -> isIn(before, name) && !isIn(vouchedByNode, name))
                     .toList());
             looks.soon(followed.stream()
-                    .filter(name -> !isIn(before, name) && isIn(words, name))
+                    .filter(name -> !isIn(before, name) && isIn(vouchedByNode, name))
                     .toList());
         }
     }
 
-    private static boolean isIn(Map<NodeName, Set<String>> words, WatchedBackend name) {
-        return words.getOrDefault(name.backend().node(), Set.of()).contains(name.route());
+    private static boolean isIn(Map<NodeName, Set<String>> vouchedByNode, WatchedBackend name) {
+        return vouchedByNode.getOrDefault(name.backend().node(), Set.of()).contains(name.route());
     }
 
     private Advice advice(WatchedBackend name) {
-        return ways.advice(name.backend().address(), name.backend().local() ? own.advice(name) : word(name));
+        return ways.advice(name.backend().address(), name.backend().local() ? own.advice(name) : ownersAdvice(name));
     }
 
-    private Advice word(WatchedBackend name) {
-        if (isIn(words, name)) {
+    private Advice ownersAdvice(WatchedBackend name) {
+        if (isIn(vouchedByNode, name)) {
             return Advice.WELL;
         }
-        return name.gone() && words.containsKey(name.backend().node()) ? Advice.GONE : Advice.ASK;
+        return name.gone() && vouchedByNode.containsKey(name.backend().node()) ? Advice.GONE : Advice.ASK;
     }
 
     @Override

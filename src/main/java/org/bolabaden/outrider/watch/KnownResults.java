@@ -8,16 +8,16 @@ import org.bolabaden.outrider.probe.FailureReason;
 import org.bolabaden.outrider.probe.PeerDetails;
 import org.bolabaden.outrider.probe.ProbeResult;
 
-/** The results that stand in for a check of a name. Pure. */
+/** Makes the results that stand in for a real check of a discovered name. Pure. */
 final class KnownResults {
     private static final ProbeResult.Timings NO_TIME = new ProbeResult.Timings(0, 0, 0, 0, 0);
 
     private KnownResults() {}
 
     /**
-     * What a check of the name would find now; empty: it has to be made.
+     * Returns what a check of the name would find now; empty if the check has to be made.
      *
-     * @param doubted whether the check was asked for outside the schedule, as after a visitor's error
+     * @param doubted whether the check was requested outside the schedule, as after a visitor's error
      */
     static Optional<ProbeResult> of(Advice advice, BackendHealth health, Sign way, boolean doubted, Instant now) {
         return switch (advice) {
@@ -28,7 +28,7 @@ final class KnownResults {
         };
     }
 
-    /** Whether its last check passed, and it is not still on its way back. */
+    /** Returns true if the backend is fully up, and its last check passed. */
     static boolean isWell(BackendHealth health) {
         return health.state() instanceof State.Up
                 && health.last().filter(ProbeResult::passed).isPresent();
@@ -44,23 +44,26 @@ final class KnownResults {
                 health.last().map(ProbeResult::observed).orElse(PeerDetails.NOTHING));
     }
 
-    /** With the time of the way's check: it is no newer proof of the network than that. */
+    /** Repeats the last result with the time of the edge's check, since it proves nothing newer about the network. */
     private static Optional<ProbeResult> repeated(BackendHealth health, Sign way, Instant now) {
         if (health.certificateExpiry().filter(now::isAfter).isPresent()) {
             return Optional.empty();
         }
         return health.last()
                 .flatMap(last -> way.last()
-                        .map(knock -> new ProbeResult(
-                                knock.at(),
-                                knock.timings(),
+                        .map(edgeCheck -> new ProbeResult(
+                                edgeCheck.at(),
+                                edgeCheck.timings(),
                                 last.failure(),
-                                knock.address(),
+                                edgeCheck.address(),
                                 last.status(),
                                 last.observed())));
     }
 
-    /** The same without the time of the answer, so that twins are weighted by the round trip alone: a page is asked too seldom. */
+    /**
+     * Drops the result's time to first byte, so that twins are weighted by round trip alone; pages are requested too
+     * seldom. It counts as a pass if {@code passed} is true.
+     */
     static ProbeResult byRoundTrip(ProbeResult result, boolean passed) {
         ProbeResult.Timings took = result.timings();
         return new ProbeResult(

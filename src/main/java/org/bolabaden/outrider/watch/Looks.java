@@ -6,12 +6,14 @@ import org.bolabaden.outrider.discovery.WatchedBackend;
 import org.bolabaden.outrider.probe.ProbeEngine;
 import org.bolabaden.outrider.registry.NodeSettings;
 
-/** Brings checks of names forward. Many are spread, since each may be a handshake of TLS. */
+/** Brings checks of discovered names forward. Many checks are spread out, since each may need a TLS handshake. */
 record Looks(ProbeEngine engine, NodeSettings.HealthChecks settings) {
     private static final int FEW = 10;
     private static final Duration APART = Duration.ofMillis(20);
 
-    /** They seem to have failed. Twins get as many checks at once as a verdict needs, and the others follow. */
+    /**
+     * Checks names that seem to have failed. Twins get all the checks for a verdict at once; the other names follow.
+     */
     void suspect(List<WatchedBackend> names) {
         List<WatchedBackend> twins = names.stream().filter(WatchedBackend::twin).toList();
         if (twins.size() <= FEW) {
@@ -23,7 +25,7 @@ record Looks(ProbeEngine engine, NodeSettings.HealthChecks settings) {
         soon(names);
     }
 
-    /** They are due soon. The signs still decide whether a request is made. */
+    /** Makes the names' checks due soon. The edge and port checks still decide whether a request is made. */
     void soon(List<WatchedBackend> names) {
         if (!names.isEmpty()) {
             engine.within(names.stream().map(name -> name.backend().id()).toList(), spread(names.size()));

@@ -26,7 +26,7 @@ final class OwnContainers {
     private final Map<BackendId, Sleep> sleeps = new HashMap<>();
     private Map<Endpoint, List<WatchedBackend>> names = Map.of();
 
-    /** Watches the ports of these from now on, and returns the checks that it takes. */
+    /** Watches the ports of these containers from now on, and returns the checks that this needs. */
     Stream<Backend> follow(List<WatchedBackend> all) {
         names = all.stream()
                 .flatMap(name -> ports(name).stream().map(port -> Map.entry(port, name)))
@@ -42,7 +42,10 @@ final class OwnContainers {
         return name.container().map(OwnContainer::ports).orElse(List.of());
     }
 
-    /** Twice as often where visitors can be moved, since the other nodes take a moment to hear of it. */
+    /**
+     * Creates a port's check. It runs twice as often if a twin could take over, since other nodes need a moment to
+     * learn of a failure.
+     */
     private static Backend check(Endpoint port, List<WatchedBackend> behind) {
         Backend first = behind.getFirst().backend();
         Check.Schedule usual = first.check().schedule();
@@ -56,7 +59,7 @@ final class OwnContainers {
         return signs.getOrDefault(port, Sign.NONE);
     }
 
-    /** Takes the result of a port's check, and returns the names of which it knows something else now. */
+    /** Records the result of a port's check, and returns the names whose advice has changed. */
     List<WatchedBackend> seen(Endpoint port, ProbeResult result) {
         List<WatchedBackend> behind = names.getOrDefault(port, List.of());
         List<Advice> before = behind.stream().map(this::advice).toList();
@@ -78,14 +81,17 @@ final class OwnContainers {
         return new OwnerRules(own, own.ports().stream().map(this::sign).toList(), sleep(name));
     }
 
-    /** A request for the name is sent now. */
+    /** Records that a request for the name is being sent. */
     void asking(WatchedBackend name) {
         if (name.container().filter(own -> rules(name, own).isClosed()).isPresent()) {
             change(name, Sleep::asked);
         }
     }
 
-    /** It has ended. Returns true if its ports must now show whether it has started the container. */
+    /**
+     * Records a request's result. Returns true if the ports must now show whether the request has started the
+     * container.
+     */
     boolean answered(WatchedBackend name, ProbeResult result) {
         change(name, sleep -> sleep.afterRequest(result));
         if (ports(name).isEmpty()) {

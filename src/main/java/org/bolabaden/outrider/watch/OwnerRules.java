@@ -24,7 +24,7 @@ record OwnerRules(OwnContainer container, List<Sign> ports, Sleep sleep) {
         };
     }
 
-    /** Whether each of its servers has failed. */
+    /** Returns true if the port check of each of the container's servers has failed. */
     boolean isClosed() {
         return container.kind() == OwnContainer.Kind.SERVERS && ports.stream().allMatch(port -> port.failures() > 0);
     }
@@ -38,7 +38,8 @@ record OwnerRules(OwnContainer container, List<Sign> ports, Sleep sleep) {
                                     port.proven() && port.failures() > 1 && port.failedBy(Kind.CONNECT_TIMEOUT));
             return silent ? dead() : Advice.ASK;
         }
-        // A name may lead to another machine here than in Traefik's network.
+        // A refusal counts only for an IP address, since a name may lead to another machine here than in Traefik's
+        // network.
         boolean byAddress = container.ports().stream().allMatch(port -> HostName.isAddress(port.host()));
         if (!ports.stream().allMatch(port -> port.proven() || (byAddress && port.failedBy(Kind.REFUSED)))) {
             return blind();
@@ -50,7 +51,10 @@ record OwnerRules(OwnContainer container, List<Sign> ports, Sleep sleep) {
         };
     }
 
-    /** This node cannot see the container. A login would answer a request in its place, and so that would tell nothing either. */
+    /**
+     * Advises on a container whose ports this node cannot see. Behind a login a request would tell nothing, so none is
+     * made.
+     */
     private Advice blind() {
         return container.login() ? Advice.WELL : Advice.ASK;
     }

@@ -6,17 +6,17 @@ import org.bolabaden.outrider.probe.FailureReason.Kind;
 import org.bolabaden.outrider.probe.ProbeResult;
 
 /**
- * What the checks of one way or one port have seen. Immutable.
+ * The recent results of the checks of one edge or one container port. Immutable.
  *
- * @param last empty: no check has ended yet
- * @param failures in a row
- * @param proven whether a check has ever passed; until then this node may be unable to reach the place at all
+ * @param last the last result; empty if no check has ended yet
+ * @param failures how many checks in a row have failed
+ * @param proven whether a check has ever passed; until then this node may be unable to reach the address at all
  */
 record Sign(Optional<ProbeResult> last, int failures, boolean proven) {
     static final Sign NONE = new Sign(Optional.empty(), 0, false);
 
     private static final int QUICK_FAILURES = 3;
-    // Only Traefik's network may know the name, and the name server shall not be asked for it every second.
+    // A name that never resolved is retried rarely: only Traefik's network may know it, and the name server is spared.
     private static final Duration UNRESOLVED = Duration.ofMinutes(1);
 
     Sign after(ProbeResult result) {
@@ -33,7 +33,7 @@ record Sign(Optional<ProbeResult> last, int failures, boolean proven) {
                 .isPresent();
     }
 
-    /** The time until its next check, where that is another than the usual one. */
+    /** Returns the time until the next check, if it differs from the usual interval. */
     Optional<Duration> unusualDelay(Duration fast) {
         if (!proven && failedBy(Kind.DNS)) {
             return Optional.of(UNRESOLVED);

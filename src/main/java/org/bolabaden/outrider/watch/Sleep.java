@@ -8,12 +8,13 @@ import org.bolabaden.outrider.probe.ProbeResult;
 /**
  * Tells a container that sleeps from one that is dead, where a middleware may start it. Immutable and pure.
  *
- * <p>Both have a closed port, so the name is asked once. A 2xx, or a request that is held, comes from the middleware: the container
- * sleeps, and its closed port is no sign from then on. Any other answer may be a login's, and the port is tried again. If it is still
- * closed, the container is dead. If it is open, the request has started it, or a restart has ended by chance; so that must happen twice.
+ * <p>Both have a closed port, so the name is asked once. A 2xx, or a request that is held, comes from the middleware:
+ * the container sleeps, and its closed port is no sign from then on. Any other answer may be a login's, and the port is
+ * tried again. If it is still closed, the container is dead. If it is open, the request has started it, or a restart
+ * has ended by chance; so that must happen twice.
  *
- * @param step how far the question about the present closed port has come
- * @param wakings how often a request seemed to start it
+ * @param step how far the test of the presently closed port has come
+ * @param wakings how often a request seemed to start the container
  * @param answered when the answer came; empty before that
  */
 record Sleep(Step step, int wakings, Optional<Instant> answered) {
@@ -35,12 +36,12 @@ record Sleep(Step step, int wakings, Optional<Instant> answered) {
         return wakings >= CERTAIN;
     }
 
-    /** A request is sent while the port is closed. */
+    /** Returns the state after a request was sent while the container's port is closed. */
     Sleep asked() {
         return step == Step.NOT_ASKED && !sleeps() ? new Sleep(Step.ASKED, wakings, Optional.empty()) : this;
     }
 
-    /** A check of the name has ended. */
+    /** Returns the state after a request for the container's name has ended. */
     Sleep afterRequest(ProbeResult result) {
         if (step != Step.ASKED) {
             boolean badGateway = result.failure().isPresent() && result.status() != 0;
@@ -61,7 +62,7 @@ record Sleep(Step step, int wakings, Optional<Instant> answered) {
                 .isPresent();
     }
 
-    /** A check of the port has ended. */
+    /** Returns the state after a check of the container's port has ended. */
     Sleep afterPort(ProbeResult result) {
         return switch (step) {
             case NOT_ASKED, ASKED -> this;
@@ -71,7 +72,8 @@ record Sleep(Step step, int wakings, Optional<Instant> answered) {
                     yield new Sleep(Step.NOT_ASKED, wakings + 1, Optional.empty());
                 }
                 boolean earlier = answered.filter(result.at()::isBefore).isPresent();
-                // Once only: a clock that was put back must not keep the question open.
+                // A port check from before the answer is ignored only once, so that a clock that was set back cannot
+                // stall the test.
                 yield earlier ? new Sleep(Step.ANSWERED, wakings, Optional.empty()) : DEAD;
             }
         };

@@ -22,10 +22,10 @@ import org.bolabaden.outrider.registry.UpstreamTls;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * Whether the Traefik at each edge answers, checked once for all names behind it. Not thread-safe.
+ * Checks whether the Traefik at each edge answers, once for all names behind it. Not thread-safe.
  *
- * <p>The check is a greeting of TLS that every server refuses with an alert. Unlike a connection alone, it shows that Traefik is at work.
- * Unlike a request, it is in no access log and costs no handshake.
+ * <p>The check is a TLS ClientHello that every server refuses with an alert. Unlike a connection alone, it shows that
+ * Traefik is at work. Unlike a request, it is in no access log and costs no handshake.
  */
 final class Ways {
     static final ServiceName SERVICE = new ServiceName("way.outrider.invalid");
@@ -33,7 +33,7 @@ final class Ways {
     private final Map<Endpoint, Sign> signs = new HashMap<>();
     private Map<Endpoint, List<WatchedBackend>> names = Map.of();
 
-    /** Watches the edges of these from now on, and returns the checks that it takes. */
+    /** Watches the edges of these names from now on, and returns the checks that this needs. */
     Stream<Backend> follow(List<WatchedBackend> all) {
         names = all.stream()
                 .collect(Collectors.groupingBy(name -> name.backend().address()));
@@ -41,7 +41,10 @@ final class Ways {
         return names.values().stream().map(behind -> check(behind.getFirst().backend()));
     }
 
-    /** It greets with one of the names, since a TCP router of the user's may take all others. */
+    /**
+     * Creates an edge's check. It greets with one of the edge's names, since a user's TCP router may take all other
+     * names.
+     */
     private static Backend check(Backend first) {
         byte[] hello = Knock.hello(
                 first.upstreamTls().serverName().orElse(first.address().host()));
@@ -56,7 +59,7 @@ final class Ways {
                         Optional.empty()));
     }
 
-    /** A check at that place of another backend's node, in the form that the engine takes. */
+    /** Wraps a check of an address on another backend's node as a backend, which is what the probe engine takes. */
     static Backend unlisted(ServiceName service, Endpoint place, Backend beside, Check check) {
         return new Backend(
                 new BackendId(service, place),
@@ -78,7 +81,8 @@ final class Ways {
     }
 
     /**
-     * Takes the result of a way's check, and returns the names to look at. One lost packet is a reason only where visitors can be moved.
+     * Records the result of an edge's check, and returns the names to check. A single failure, perhaps a lost packet,
+     * counts only for names that have a twin.
      */
     List<WatchedBackend> seen(Endpoint edge, ProbeResult result) {
         Sign before = sign(edge);
@@ -93,7 +97,10 @@ final class Ways {
         return after.failures() == 2 || back ? names(edge) : List.of();
     }
 
-    /** The owner's advice while the way works. A request to a Traefik that hangs would be taken for a slow page. */
+    /**
+     * Returns the owner's advice while the edge answers. If Traefik hangs, the name is dead without a request, which
+     * would look like a slow page.
+     */
     Advice advice(Endpoint edge, Advice ofOwner) {
         Sign way = sign(edge);
         if (way.passes() || ofOwner instanceof Advice.Dead) {
