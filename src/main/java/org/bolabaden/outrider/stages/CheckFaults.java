@@ -9,9 +9,10 @@ final class CheckFaults {
     private CheckFaults() {}
 
     /**
-     * Returns empty if the backend itself has to be looked at.
+     * Returns the fault outside the backend that explains a failed check; empty if the backend itself is to blame.
      *
-     * @param node whether the backend's host is a node; any other host may be a container, whose name goes when it stops
+     * @param node whether the backend's host is a node; any other host may be a container, whose name goes when it
+     *     stops
      */
     static Optional<CheckFault> of(FailureReason why, boolean node) {
         if (why.isOfOwnFile()) {

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.registry.load.ListenAdvice;
 import org.bolabaden.outrider.registry.load.OwnPortWarning;
 import org.bolabaden.outrider.registry.load.UnreadRegistry;
 
-/** What is wrong with this node's files and with the services outside, each with its next step. */
+/** Collects what is wrong with this node's files and with external services, each with its next step. */
 final class ConfigurationCauses {
     private final List<Cause> causes = new ArrayList<>();
     private final Instant now;
@@ -113,7 +113,10 @@ final class ConfigurationCauses {
                 "Set up the PROXY hop, or name the middleware under discovery.harmless: 'outrider lint' has the lines.");
     }
 
-    /** For other services it may be just what is wanted. Here clients write to a replica as soon as the primary moves. */
+    /**
+     * Reports a service whose port a local server holds, but only if it has a primary: its clients would write to a
+     * replica once the primary moves. For other services it may be intended.
+     */
     private void addOwnPort(Service service) {
         OwnPortWarning.of(service)
                 .filter(any -> service.primary().isPresent())

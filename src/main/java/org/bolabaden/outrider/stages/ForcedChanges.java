@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.stages;
 
 /**
- * What an operator takes although it was held back.
+ * The held-back changes that an operator forces through.
  *
- * @param overwrite files that somebody else wrote or edited are replaced
- * @param shrink a registry is taken however much of what runs it lacks
- * @param whatIsHeld the files that are held are replaced; where none is, the registry is taken; never both
+ * @param overwrite replace files that Outrider did not write, or that were edited
+ * @param shrink accept a registry however many of the running services it lacks
+ * @param whatIsHeld replace the held files or, if there are none, accept the held registry; never both
  */
 public record ForcedChanges(boolean overwrite, boolean shrink, boolean whatIsHeld) {}

@@ -23,10 +23,10 @@ import org.bolabaden.outrider.render.OutputStatus;
 import org.jboss.logging.Logger;
 
 /**
- * Carries out what an operator asks for, and waits until it is planned: whoever changed something shall see it in what he asks
- * next. Blocks; safe for use by several threads.
+ * Carries out an operator's command and waits until it is planned, so that the operator's next query shows the change.
+ * Blocks; safe for use by several threads.
  *
- * @param taking takes the registry anew; true: however much it takes away
+ * @param taking reloads the registry; given true, it accepts it however much it removes
  */
 public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
     private static final Duration LONGEST_RELOAD = Duration.ofSeconds(30);
@@ -38,7 +38,7 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
      * Reads the files again, plans, and brings the outputs up to date. Blocks until that is done, for at most half a
      * minute, and for the fetch, for at most 20 s.
      *
-     * @param accepted of what was held back
+     * @param accepted the held-back changes to force through
      * @param fetch look at the registry's repository first, if there is one
      */
     public void reload(ForcedChanges accepted, boolean fetch) {
@@ -60,7 +60,7 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
         }
     }
 
-    /** Brings the outputs up to what runs; how they stand then. */
+    /** Renders the outputs for the running configuration, and returns their statuses. */
     private List<OutputStatus> render(boolean overwrite) {
         Configuration wanted = stages.running();
         try {
@@ -72,7 +72,7 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException late) {
-            // The stage reports its own faults; the caller is told how the outputs stand.
+            // The output stage reports its own faults; the caller only gets the outputs' statuses.
             LOG.debug("a reload was answered before it had ended", late);
         }
         return stages.outputs().statuses();
@@ -83,17 +83,18 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
     }
 
     /**
-     * Drains it from now on, or changes how. Blocks until it is planned, for at most two seconds.
+     * Starts or changes the target's drain. Blocks until it is planned, for at most two seconds.
      *
      * @param unsafe is told why moving a primary may lose writes
-     * @throws DrainRefusedException when it would take what nothing is left for, and is not forced
+     * @throws DrainRefusedException if it is not forced and would take out a primary or a service's last healthy
+     *     backend
      */
-    public Drain drain(DrainTarget target, DrainRequest wish, Consumer<String> unsafe) throws DrainRefusedException {
-        if (wish.movesPrimaries()) {
-            stages.drains().refuseIfLast(target, wish, world());
-            movePrimaries(target, wish.forced(), unsafe);
+    public Drain drain(DrainTarget target, DrainRequest request, Consumer<String> unsafe) throws DrainRefusedException {
+        if (request.movesPrimaries()) {
+            stages.drains().refuseIfLast(target, request, world());
+            movePrimaries(target, request.forced(), unsafe);
         }
-        Drain drain = stages.drains().add(target, wish, world());
+        Drain drain = stages.drains().add(target, request, world());
         awaitNewPlan();
         return drain;
     }
@@ -134,9 +135,9 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
     }
 
     /**
-     * Ends the drains of that target, whoever made them. Blocks as {@link #drain} does.
+     * Ends the target's drains, on whichever node they were made. Blocks as {@link #drain} does.
      *
-     * @return whether there was one
+     * @return true if the target was drained
      */
     public boolean undrain(DrainTarget target) {
         boolean was = stages.drains().remove(target);
@@ -159,7 +160,7 @@ public record OperatorActions(Stages stages, Consumer<Boolean> taking) {
         return had;
     }
 
-    /** Whoever changed something shall see it in what is asked next. */
+    /** Waits for a new plan, so that the operator's next query shows the change. */
     private void awaitNewPlan() {
         stages.peers().publishSoon();
         long outdated = stages.planned().begun();

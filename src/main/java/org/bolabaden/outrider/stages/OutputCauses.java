@@ -7,7 +7,9 @@ import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.render.OutputStatus;
 import org.bolabaden.outrider.traefik.RunningTraefik;
 
-/** Says why a rendered file is not in force, or why Traefik's routers are not read, with the step that mends just that. */
+/**
+ * Says why a rendered file is not in force, or why Traefik's routers are not read, with the step that mends just that.
+ */
 final class OutputCauses {
     private OutputCauses() {}
 

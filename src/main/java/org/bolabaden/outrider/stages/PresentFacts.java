@@ -32,7 +32,7 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.sentinel.DataLoss;
 
-/** Collects from the stages what an overview is made of. Asks no proxy and no peer. */
+/** Collects the facts for an overview from the stages. It asks no proxy and no peer. */
 final class PresentFacts {
     private static final Set<FailureReason.Kind> NO_HOST =
             Set.of(FailureReason.Kind.CONNECT_TIMEOUT, FailureReason.Kind.UNREACHABLE);
@@ -152,7 +152,10 @@ final class PresentFacts {
                 .orElseGet(() -> new Facts.OfNode(name.value(), Facts.Contact.NONE, now, "", Map.of(), away));
     }
 
-    /** A detour by a node that is silent itself rests on an old report, and proves nothing. */
+    /**
+     * Returns the node through which a peer is reached or heard, if it is not directly. A detour through a node that is
+     * itself silent rests on an old report, and is ignored.
+     */
     private Optional<Facts.MissingLink> link(Peer peer) {
         return stages.discovery()
                 .detour(peer.node())

@@ -55,12 +55,12 @@ import org.bolabaden.outrider.traefik.TraefikMetrics;
 import org.jboss.logging.Logger;
 
 /**
- * The stages that others ask something of, in the order of the picture.
+ * The running stages that other code queries, in the order of the data flow.
  *
- * @param version of this program
- * @param noted the causes that stages know of by themselves
- * @param series those that are too many to be kept: written anew at each scrape
- * @param heartbeats of our own threads
+ * @param version this program's version
+ * @param noted the causes that stages report by themselves
+ * @param series the metrics that are too many to keep, and are written anew at each scrape
+ * @param heartbeats the heartbeats of our own threads
  */
 public record Stages(
         String version,
@@ -111,28 +111,28 @@ public record Stages(
         return planned.plan();
     }
 
-    /** Who gets new sessions really. */
+    /** Returns which backends really get new sessions. */
     public Proxies proxies() {
         return haproxy.map(HaproxyStage::proxies).orElse(Proxies.SILENT);
     }
 
-    /** What HAProxy was last seen to have; empty: it does not answer, or there is none. */
+    /** Returns HAProxy's state as last read; empty if it does not answer, or there is no HAProxy. */
     public Optional<ActualState> actual() {
         return haproxy.flatMap(HaproxyStage::actual);
     }
 
     /**
-     * The sessions of each drained backend in HAProxy at this moment, without those that it has no server for; empty: there is no
-     * HAProxy, or it does not answer. Blocks for a second at most.
+     * Returns the present sessions of each drained backend. Backends without a server in HAProxy are left out, as are
+     * all of HAProxy's if it does not answer. Blocks for a second at most.
      */
     public Map<BackendId, SessionCount.Busy> busy() {
         Map<BackendId, SessionCount.Busy> all = new HashMap<>(busyInHaproxy());
-        // Traefik does not count what is under way.
+        // Traefik does not count running requests, so discovered backends report 0 sessions.
         discovery.drainedServing().forEach((backend, serving) -> all.put(backend, new SessionCount.Busy(0, serving)));
         return all;
     }
 
-    /** Why each proxy of this node that is held for dead is, by its name. */
+    /** Returns this node's proxies that seem dead, by name, each with the reason. */
     public Map<String, String> deadProxies() {
         Map<String, String> dead = new HashMap<>();
         haproxy.filter(HaproxyStage::isSilent)
@@ -141,12 +141,12 @@ public record Stages(
         return dead;
     }
 
-    /** How everything stands now. */
+    /** Returns the present overview of nodes, services and causes. */
     public Overview overview() {
         return history.dated(new PresentFacts(this).overview());
     }
 
-    /** What the history keeps of now. */
+    /** Returns the present state as a sample for the history. */
     public HistoryStage.Sample sample() {
         return new PresentFacts(this).sample();
     }
@@ -162,7 +162,7 @@ public record Stages(
         try {
             return haproxy.isPresent() ? haproxy.get().busy(drained()) : Map.of();
         } catch (IOException silent) {
-            // The applier reports it.
+            // The applier reports that HAProxy does not answer.
             LOG.debug("HAProxy did not say how busy it is", silent);
             return Map.of();
         }
@@ -187,11 +187,11 @@ public record Stages(
                 .publishing(editions.edition());
     }
 
-    /** What is wrong with our own threads, by their names: one that ended or is stuck. */
+    /** Returns the fault of each of our own threads that has ended or is stuck, by the thread's name. */
     public Map<String, String> faults() {
         long now = System.nanoTime();
         Map<String, String> faults = new TreeMap<>();
-        heartbeats.get().forEach(pulse -> pulse.fault(now).ifPresent(fault -> faults.put(pulse.name(), fault)));
+        heartbeats.get().forEach(heartbeat -> heartbeat.fault(now).ifPresent(fault -> faults.put(heartbeat.name(), fault)));
         return faults;
     }
 }

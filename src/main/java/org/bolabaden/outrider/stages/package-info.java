@@ -1,4 +1,4 @@
-/** What runs, for all who ask something of it: the HTTP interface, the watchdogs, an operator. It decides nothing. */
+/** Gives the HTTP interface, the watchdogs and operators' commands access to the running stages. It decides nothing. */
 @NullMarked
 package org.bolabaden.outrider.stages;
 
