@@ -1,8 +1,10 @@
 package org.bolabaden.outrider.process;
 
-/** Which of the two builds this is. */
+/** Tells whether this program runs as the native executable or on a JVM. */
 public final class Build {
-    /** Known while the native executable is built, so that it has no trace of what the JVM does otherwise. */
+    /**
+     * True in the native executable. It is fixed at build time, so the code for the JVM is left out of the executable.
+     */
     public static final boolean IS_NATIVE = System.getProperty("org.graalvm.nativeimage.imagecode") != null;
 
     private Build() {}

@@ -17,37 +17,37 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The one way in which this program runs another: without a shell, for a bounded time, keeping a bounded output. Closing
- * ends those at work with everything that they have started, so that none outlives this program; what made itself a
- * daemon, such as a proxy that a command started anew, is no longer theirs and goes on. Safe for use by several threads.
+ * The one way in which this program runs another: without a shell, for a bounded time, keeping a bounded output.
+ * Closing ends the running commands with all their child processes, so that none outlives this program. A process that
+ * made itself a daemon, such as a restarted proxy, is no longer their child and goes on. Safe for use by several
+ * threads.
  */
 public final class Commands implements AutoCloseable {
-    private static final Duration LAST_WORDS = Duration.ofSeconds(1);
-    // For a script's trap to tidy up; a shutdown has little time.
-    private static final Duration LAST_DEEDS = Duration.ofMillis(500);
+    private static final Duration OUTPUT_WAIT = Duration.ofSeconds(1);
+    // The time that a script's trap gets to tidy up at shutdown, which has to be quick.
+    private static final Duration SHUTDOWN_GRACE = Duration.ofMillis(500);
 
     private final Manner manner;
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
 
     /**
-     * In which manner commands are run.
+     * The settings with which commands are run.
      *
-     * @param inheriting whether they have our own environment
-     * @param grace how long one that has reached its limit has to heed SIGTERM; zero: it is killed at once
-     * @param mostOutput how many bytes of what it says are kept
+     * @param inheriting whether commands inherit our environment
+     * @param grace how long a command that has reached its limit gets to heed SIGTERM; with zero it is killed at once
+     * @param mostOutput how many bytes of its output are kept
      */
     public record Manner(boolean inheriting, Duration grace, int mostOutput) {
-        /** Of what an operator's own command is used to. */
+        /** The settings for an operator's own commands, which expect to inherit the environment. */
         public static final Manner PLAIN = new Manner(true, Duration.ZERO, 16 << 10);
     }
 
-    /** Runs them in the plain manner. */
+    /** Creates a runner with the settings of {@link Manner#PLAIN}. */
     public Commands() {
         this(Manner.PLAIN);
     }
 
-    /** Runs them in that manner. */
     public Commands(Manner manner) {
         this.manner = manner;
     }
@@ -55,31 +55,30 @@ public final class Commands implements AutoCloseable {
     /** How a command ended. */
     public sealed interface Result {
         /**
-         * It ended by itself.
+         * The command ended by itself.
          *
-         * @param exit its exit code; 128 and the signal's number if one ended it
-         * @param output what it said on both outputs, at most as much as the manner has it
+         * @param exit its exit code; 128 plus the signal's number if a signal ended it
+         * @param output its standard output and error, cut to the configured size
          */
         record Ended(int exit, String output) implements Result {
-            /** What it said last, for people. */
+            /** Returns the last line of the command's output, for messages. */
             public String lastLine() {
                 return output.lines().reduce((before, last) -> last).orElse("it said nothing");
             }
         }
 
         /**
-         * It was ended, with everything it had started, when its time was over, or when the thread that ran it was
-         * interrupted.
+         * The command was killed with its child processes, because its time was over or its thread was interrupted.
          *
-         * @param limit its time
-         * @param output what it had said by then
+         * @param limit its time limit
+         * @param output its output until then
          */
         record TimedOut(Duration limit, String output) implements Result {}
 
         /**
-         * It could not be started.
+         * The command could not be started.
          *
-         * @param reason why, one line
+         * @param reason why, in one line
          */
         record NotStarted(String reason) implements Result {}
 
@@ -87,24 +86,25 @@ public final class Commands implements AutoCloseable {
         record Stopped() implements Result {}
     }
 
-    /** Whether this was closed. */
+    /** Returns true once {@link #close} has been called. */
     public boolean stopped() {
         return stopped;
     }
 
     /**
-     * Runs it to its end, or to the limit, or until the thread is interrupted (and stays so). Blocks.
+     * Runs a command until it ends, its limit is reached, or the thread is interrupted; the interrupt flag is kept.
+     * Blocks.
      *
-     * @param words the program and its arguments
-     * @param environment added to our own, if that is inherited
+     * @param command the program and its arguments
+     * @param environment variables that are added to our own, if those are inherited
      */
-    public Result run(List<String> words, Map<String, String> environment, Duration limit) {
+    public Result run(List<String> command, Map<String, String> environment, Duration limit) {
         if (stopped) {
             return new Result.Stopped();
         }
         Process process;
         try {
-            ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+            ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
             if (!manner.inheriting) {
                 builder.environment().clear();
             }
@@ -133,24 +133,24 @@ public final class Commands implements AutoCloseable {
                 end(List.of(process), manner.grace);
                 return new Result.TimedOut(limit, output.text());
             }
-            // A script whose child was ended may go on and end with 0, which says nothing any more.
+            // After a stop the exit code means nothing: a script whose child was killed may go on and end with 0.
             return stopped ? new Result.Stopped() : new Result.Ended(process.exitValue(), output.text());
         } catch (InterruptedException interrupted) {
             end(List.of(process), manner.grace);
-            String said = output.text();
+            String text = output.text();
             Thread.currentThread().interrupt();
-            return stopped ? new Result.Stopped() : new Result.TimedOut(limit, said);
+            return stopped ? new Result.Stopped() : new Result.TimedOut(limit, text);
         }
     }
 
-    /** Ends the commands at work: by SIGTERM, and by SIGKILL those that are left after half a second. Begins no more. */
+    /** Ends the running commands by SIGTERM, and after half a second by SIGKILL. No further command is started. */
     @Override
     public void close() {
         stopped = true;
-        end(running, LAST_DEEDS);
+        end(running, SHUTDOWN_GRACE);
     }
 
-    /** Ends them with everything that they have started: by SIGTERM, and after the grace by SIGKILL what is left. */
+    /** Ends the processes and all their descendants: by SIGTERM, and after the grace period by SIGKILL. */
     private static void end(Collection<Process> ending, Duration grace) {
         List<ProcessHandle> all = new ArrayList<>();
         for (Process process : ending) {
@@ -173,19 +173,19 @@ public final class Commands implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException stubborn) {
-            // They get what cannot be ignored.
+            // The processes that are still there get SIGKILL next.
         }
     }
 
     private static void kill(Process process) {
         List<ProcessHandle> descendants = process.descendants().toList();
-        // The shell first: one that lives to see its child die says so, and the reason would read differently each
-        // time.
+        // The shell is killed first. If it saw its child die it would say so, and the reason would differ from run to
+        // run.
         process.destroyForcibly();
         descendants.forEach(ProcessHandle::destroyForcibly);
     }
 
-    /** Reads on beyond what is kept, so that a talkative command does not wait for us. */
+    /** Collects a command's output. It keeps reading beyond the limit, so that a talkative command does not block. */
     private static final class Output {
         private final int most;
         private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
@@ -205,16 +205,16 @@ public final class Commands implements AutoCloseable {
                     }
                 }
             } catch (IOException killed) {
-                // The pipe ends with the process; what was said until then is kept.
+                // The pipe ends with the process; the output until then is kept.
             }
         }
 
         String text() {
             try {
                 // A child that outlives the command may hold the pipe open; it is not waited for.
-                reader.join(LAST_WORDS);
+                reader.join(OUTPUT_WAIT);
             } catch (InterruptedException interrupted) {
-                // How it ended is known, and what it said by now is.
+                // The command's result is known, and the output read so far is enough.
                 Thread.currentThread().interrupt();
             }
             synchronized (kept) {

@@ -6,20 +6,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whether there are as many descriptors as starting a process takes. To be asked before: once a pipe is refused to the JDK's
- * own code ({@code forkAndExec} of 25, seen in the native executable), it closes numbers that it never opened, 0 and 2
- * among them, under whoever has them.
+ * Makes sure that enough descriptors are free before a process is started. When the JDK is refused a pipe
+ * ({@code forkAndExec} of JDK 25, seen in the native executable), it closes descriptors that it never opened, 0 and 2
+ * among them, while they are in use.
  */
 final class Descriptors {
-    /** Two descriptors each. Five are what a start takes; the others are for what is opened elsewhere until then. */
+    /**
+     * Each pipe takes two descriptors. A start needs five; the rest is a margin for what other threads open meanwhile.
+     */
     private static final int PIPES = 16;
 
     private Descriptors() {}
 
     /**
-     * Has them for a moment.
+     * Opens the descriptors for a moment, to prove that they are available.
      *
-     * @throws IOException when there are too few, in the words of a start that fails by it
+     * @throws IOException if there are too few, with the message of a start that fails for that reason
      */
     static void require() throws IOException {
         List<Pipe> held = new ArrayList<>(PIPES);

@@ -9,11 +9,11 @@ import java.util.List;
 import org.graalvm.nativeimage.c.function.CFunction;
 
 /**
- * The pages of the native executable that this process has mapped. Most of them are code and constants that ran once, at the
- * start or for one request, and Linux maps 64 KiB or more around each one that is touched.
+ * Releases the mapped pages of the native executable. Most of them are code and constants that ran once, at the start
+ * or for one request, and Linux maps 64 KiB or more around each page that is touched.
  *
- * <p>Released pages stay in the page cache, where they count as nobody's and are the first to go when memory is short. One that
- * is needed again is mapped again, for some microseconds.
+ * <p>Released pages stay in the page cache, where they count against no process and are the first to go when memory is
+ * short. A page that is needed again is mapped again, which takes some microseconds.
  */
 public final class ExecutablePages {
 
@@ -21,10 +21,10 @@ public final class ExecutablePages {
 
     private ExecutablePages() {}
 
-    /** Addresses, the end not among them. */
+    /** A range of memory addresses; the end is exclusive. */
     record Range(long begin, long end) {}
 
-    /** Unmaps those that can be had from the file again. */
+    /** Unmaps the executable's pages that can be loaded from its file again. */
     public static void release() {
         if (!Build.IS_NATIVE) {
             return;
@@ -37,13 +37,13 @@ public final class ExecutablePages {
                 madvise(range.begin(), range.end() - range.begin(), MADV_DONTNEED);
             }
         } catch (IOException noProc) {
-            // They stay, which does no harm.
+            // Without /proc the pages stay mapped, which does no harm.
         }
     }
 
     /**
-     * The mappings of that file which are as the file has them, and stay so: not writable, and without a page that was written
-     * before they were protected, as relocations are.
+     * Returns the file's mappings that equal the file and will stay so: they are not writable, and have no page that
+     * was written before they were protected, as by relocations.
      *
      * @param smaps the lines of {@code /proc/PID/smaps}
      */

@@ -21,16 +21,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Whose the TCP sockets of this machine are, as {@code /proc/net/tcp} and {@code tcp6} tell everybody: those of this
- * process' own network namespace.
+ * Tells which users own the TCP sockets of this process's network namespace, from the world-readable
+ * {@code /proc/net/tcp} and {@code tcp6}.
  */
 public final class SocketOwners {
     private static final Path IPV4 = Path.of("/proc/self/net/tcp");
     private static final Path IPV6 = Path.of("/proc/self/net/tcp6");
-    // include/net/tcp_states.h
+    // The number of the state LISTEN, from Linux's include/net/tcp_states.h.
     private static final int LISTEN = 10;
 
-    // sl, local_address, rem_address, st, queues, timer, retransmissions, uid, …
+    // The table's columns are: sl, local_address, rem_address, st, queues, timer, retransmissions, uid, …
     private static final int LOCAL = 1;
     private static final int REMOTE = 2;
     private static final int STATE = 3;
@@ -50,27 +50,27 @@ public final class SocketOwners {
     }
 
     /**
-     * Those of one port, as they are at this moment. Of the others, of which a busy proxy has 50,000, none is kept.
+     * Reads the present sockets of one port. The others, of which a busy proxy has 50,000, are not kept.
      *
-     * @throws IOException when the kernel does not tell
+     * @throws IOException if the kernel's tables cannot be read
      */
     public static SocketOwners read(int port) throws IOException {
         return read(port, List.of(IPV4, IPV6));
     }
 
     /**
-     * As much of them as it takes to tell who has the other end of that connection: each table takes the kernel some
+     * Reads only the tables needed to find the other end of a connection, since each takes the kernel some
      * milliseconds.
      *
-     * @throws IOException when the kernel does not tell
+     * @throws IOException if the kernel's tables cannot be read
      */
-    public static SocketOwners read(InetSocketAddress his, InetSocketAddress ours) throws IOException {
-        SocketOwners first = read(ours.getPort(), List.of(IPV4));
-        if (first.end(his, ours).isPresent()) {
+    public static SocketOwners read(InetSocketAddress client, InetSocketAddress server) throws IOException {
+        SocketOwners first = read(server.getPort(), List.of(IPV4));
+        if (first.end(client, server).isPresent()) {
             return first;
         }
         List<Row> all = new ArrayList<>(first.rows);
-        all.addAll(read(ours.getPort(), List.of(IPV6)).rows);
+        all.addAll(read(server.getPort(), List.of(IPV6)).rows);
         return new SocketOwners(all);
     }
 
@@ -90,7 +90,7 @@ public final class SocketOwners {
         return new SocketOwners(rows);
     }
 
-    /** What lines of either file say of that port. */
+    /** Parses the sockets of one port from the lines of {@code tcp} or {@code tcp6}. */
     static SocketOwners parse(String lines, int port) {
         return new SocketOwners(rows(lines.lines(), port));
     }
@@ -116,7 +116,10 @@ public final class SocketOwners {
         }
     }
 
-    /** {@code 0100007F:23DC}: words of four bytes in the processor's own order, and a port. IPv4 within IPv6 becomes IPv4. */
+    /**
+     * Parses an address such as {@code 0100007F:23DC}: four-byte words in the processor's byte order, and a port. An
+     * IPv4-mapped address becomes IPv4.
+     */
     private static InetSocketAddress address(String text) throws UnknownHostException {
         int colon = text.indexOf(':');
         byte[] bytes = HexFormat.of().parseHex(text, 0, colon);
@@ -129,8 +132,8 @@ public final class SocketOwners {
     }
 
     /**
-     * The users of whom somebody takes connections to that address: of those who listen at the very address, or else of
-     * those who listen at all of this machine. Empty: nobody here does.
+     * Returns the users who could accept a connection to that address: those who listen on exactly that address, or
+     * else those who listen on all addresses. Empty if there is no listener.
      */
     public Set<Integer> listeners(InetSocketAddress address) {
         List<Row> there = rows.stream()
@@ -149,49 +152,50 @@ public final class SocketOwners {
         return rows.stream().filter(which).map(Row::uid).collect(Collectors.toSet());
     }
 
-    /** Whether somebody takes connections at that port, at whatever address. */
+    /** Returns true if any process listens on the port, at whatever address. */
     public boolean isListening() {
         return rows.stream().anyMatch(Row::listening);
     }
 
-    /** Whether the kernel tells nothing of that port, not even who listens there. */
+    /** Returns true if the kernel lists no socket of that port, not even a listener. */
     public boolean isEmpty() {
         return rows.isEmpty();
     }
 
     /**
-     * The user who has the other end of a connection within this machine; empty: that end is not here, or nobody has it any
-     * more.
+     * Returns the user who owns the other end of a connection within this machine; empty if that end is elsewhere or
+     * already closed.
      *
-     * @param his the address that he connects from
-     * @param ours the address that he connects to
+     * @param client the client's address
+     * @param server the address that the client connected to
      */
-    public Optional<Integer> caller(InetSocketAddress his, InetSocketAddress ours) {
-        return end(his, ours).map(Row::uid);
+    public Optional<Integer> caller(InetSocketAddress client, InetSocketAddress server) {
+        return end(client, server).map(Row::uid);
     }
 
     /**
-     * Whether this very process has the other end: it speaks to itself.
+     * Returns true if this process itself owns the other end of the connection.
      *
-     * @param open {@link #openHere()} of before these were read: what was closed since then has no owner here
+     * @param open the result of {@link #openHere()} from before the tables were read, since a socket closed meanwhile
+     *     has no owner
      */
-    public boolean isThisProcess(Set<String> open, InetSocketAddress his, InetSocketAddress ours) {
-        return end(his, ours)
+    public boolean isThisProcess(Set<String> open, InetSocketAddress client, InetSocketAddress server) {
+        return end(client, server)
                 .filter(row -> open.contains("socket:[" + row.inode() + "]"))
                 .isPresent();
     }
 
-    // What was closed before all of it was taken is listed on, as root's and without an inode.
-    private Optional<Row> end(InetSocketAddress his, InetSocketAddress ours) {
+    // A socket that was closed with data still unread stays listed, as root's and without an inode, and is skipped.
+    private Optional<Row> end(InetSocketAddress client, InetSocketAddress server) {
         return rows.stream()
                 .filter(row -> !row.listening()
                         && row.inode() != 0
-                        && row.local().equals(his)
-                        && row.remote().equals(ours))
+                        && row.local().equals(client)
+                        && row.remote().equals(server))
                 .findFirst();
     }
 
-    /** What this process has open, as the kernel writes it. */
+    /** Returns this process's open descriptors as the kernel names them, such as {@code socket:[123]}. */
     public static Set<String> openHere() {
         Set<String> open = new HashSet<>();
         try (Stream<Path> descriptors = Files.list(OPEN)) {

@@ -5,16 +5,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** How long the calling thread has had a processor: unlike the clock, it does not run on while the machine is busy with others. */
+/** Measures the calling thread's CPU time, which unlike the clock does not advance while the machine runs others. */
 public final class ThreadTime {
     private static final long NANOS_PER_TICK = 10_000_000;
-    // Counted from the field after the thread's name.
+    // The indexes of the user and system time in /proc's stat line, counted from the field after the thread's name.
     private static final int USER = 11;
     private static final int SYSTEM = 12;
 
     private ThreadTime() {}
 
-    /** In steps of 10 ms, to be compared with an earlier one of the same thread; by the clock where the system does not tell. */
+    /**
+     * Returns the thread's CPU time in steps of 10 ms, to be compared with an earlier value of the same thread. It
+     * falls back to the clock where the system does not tell.
+     */
     public static long nanos() {
         if (Thread.currentThread().isVirtual()) {
             return System.nanoTime();

@@ -27,9 +27,9 @@ public final class UnixAddress implements AutoCloseable {
     }
 
     /**
-     * Of the socket at that path, which need not exist; its directory must.
+     * Returns the address of the socket at that path. The socket need not exist, but its directory must.
      *
-     * @throws IOException when the path is too long and its directory cannot be opened
+     * @throws IOException if the path is too long and its directory cannot be opened
      */
     public static UnixAddress of(Path socket) throws IOException {
         Path absolute = socket.toAbsolutePath();
@@ -46,12 +46,15 @@ public final class UnixAddress implements AutoCloseable {
         }
     }
 
-    /** What to connect to, or to bind. */
+    /** Returns the address to connect to, or to bind. */
     public UnixDomainSocketAddress address() {
         return address;
     }
 
-    /** Java does not tell the number of what it opened, so it is looked up: any that leads there will do. */
+    /**
+     * Finds an open descriptor of the directory. Java does not tell the number of the one that it opened, and any will
+     * do.
+     */
     private static Path descriptor(Path directory) throws IOException {
         try (DirectoryStream<Path> open = Files.newDirectoryStream(DESCRIPTORS)) {
             for (Path one : open) {

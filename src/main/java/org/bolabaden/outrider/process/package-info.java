@@ -1,5 +1,6 @@
 /**
- * How this program runs others, and whose the processes are that it talks to. Knows nothing of what they are for.
+ * Runs other programs, and finds out which users own the processes that this one talks to. It knows nothing of their
+ * purpose.
  */
 @NullMarked
 package org.bolabaden.outrider.process;
