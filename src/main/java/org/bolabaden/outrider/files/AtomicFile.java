@@ -20,30 +20,30 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * The one way in which this program writes a file: whole or not at all, also when the power fails in between.
+ * The one way in which this program writes a file: whole or not at all, even if the power fails in between.
  *
- * <p>The content is written beside the file, flushed to the disk, then renamed over it. An existing output keeps its mode,
- * any file its owner and group; a link stays, and what it points to is replaced, in that one's directory. A file has one writer at a
- * time: what an earlier one left unfinished is removed by the next.
+ * <p>The content is written beside the file, flushed to the disk, then renamed over it. An existing output keeps its
+ * mode, and any file keeps its owner and group. A link stays, and its target is replaced in the target's directory. A
+ * file has one writer at a time, which removes what an earlier writer left unfinished.
  */
 public final class AtomicFile {
-    // Neither "haproxy -f DIR" (*.cfg) nor Traefik (*.yaml, *.yml, *.toml) reads such a name.
+    // Temporary files get a name that neither "haproxy -f DIR" (*.cfg) nor Traefik (*.yaml, *.yml, *.toml) reads.
     private static final String MARK = ".outrider-";
     private static final String ASIDE = ".outrider";
     private static final String SUFFIX = ".new";
     private static final String UNFINISHED = Pattern.quote(MARK) + "[0-9]+" + Pattern.quote(SUFFIX);
     private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> READABLE = PosixFilePermissions.fromString("rw-r--r--");
-    // Linux follows as many.
+    // Linux also follows at most 40 symbolic links.
     private static final int MOST_LINKS = 40;
 
     private AtomicFile() {}
 
     /**
-     * Replaces the file, or makes it, for its owner alone, whoever could read the old one.
+     * Replaces or creates the file, readable only by its owner, whatever mode the old file had.
      *
-     * @throws IOException when the directory cannot be written, the disk is full, or owner and group of the file cannot be
-     *     kept; the old file is untouched
+     * @throws IOException when the directory cannot be written, the disk is full, or owner and group of the file cannot
+     *     be kept; the old file is untouched
      */
     public static void replace(Path file, byte[] content) throws IOException {
         try (Pending pending = prepare(file, content, old -> PRIVATE)) {
@@ -52,7 +52,7 @@ public final class AtomicFile {
     }
 
     /**
-     * The same, after the file's directory was made where it is missing.
+     * Works like {@link #replace}, and first creates the file's directory if it is missing.
      *
      * @throws IOException as {@link #replace}, or when the directory cannot be made
      */
@@ -72,7 +72,7 @@ public final class AtomicFile {
     }
 
     /**
-     * The same for a secret: the content is its owner's alone from the first byte on.
+     * Works like {@link #prepare(Path, byte[])} for a secret: only the owner can read it, from the first byte on.
      *
      * @throws IOException as {@link #replace}
      */
@@ -81,8 +81,8 @@ public final class AtomicFile {
     }
 
     /**
-     * Replaces or makes a file that people edit too, with the mode of {@code like} where that exists. An editor that runs as root may have
-     * made the file root's; it then becomes this user's.
+     * Replaces or makes a file that people edit too, with the mode of {@code like} where that exists. An editor that
+     * runs as root may have made the file root's; it then becomes this user's.
      *
      * @throws IOException when the directory cannot be written, or the disk is full; the old file is untouched
      */
@@ -131,12 +131,15 @@ public final class AtomicFile {
         }
     }
 
-    /** Whether that is a content which is about to replace a file. */
+    /** Returns true if the path is a temporary file that is about to replace another. */
     public static boolean isPending(Path file) {
         return file.toString().matches(".*" + UNFINISHED);
     }
 
-    /** Has what replaces the files of that one's directory written in a directory below it, which everybody may list. */
+    /**
+     * Creates a world-listable subdirectory beside the file. Replacements for that directory's files are then prepared
+     * there.
+     */
     public static void prepareAside(Path file) {
         Path aside = file.resolveSibling(ASIDE);
         try {
@@ -145,7 +148,7 @@ public final class AtomicFile {
                         Files.createDirectory(aside), PosixFilePermissions.fromString("rwxr-xr-x"));
             }
         } catch (IOException refused) {
-            // Then it is written beside them.
+            // Without the subdirectory, replacements are prepared beside their files.
         }
     }
 
@@ -153,7 +156,7 @@ public final class AtomicFile {
         return Objects.requireNonNull(file.getParent(), "a regular file is in a directory");
     }
 
-    /** Where the links end. */
+    /** Follows symbolic links to the regular file that is really written. */
     private static Path target(Path file) throws IOException {
         Path at = file.toAbsolutePath();
         for (int links = 0; Files.isSymbolicLink(at); links++) {
@@ -199,10 +202,10 @@ public final class AtomicFile {
     }
 
     /**
-     * Removes what was left unfinished of any file in a directory that has one writer at a time: where files are written
-     * once and never again, no next writer of the same file does it.
+     * Removes all unfinished temporary files from a directory that has one writer at a time. It is needed where files
+     * are written only once, so that no later write of the same file cleans up.
      *
-     * @throws IOException when it cannot
+     * @throws IOException if a file cannot be removed
      */
     public static void clear(Path directory) throws IOException {
         removeLeftovers(directory, Pattern.compile("\\..*" + UNFINISHED));
@@ -210,7 +213,7 @@ public final class AtomicFile {
 
     private static void removeLeftovers(Path directory, Pattern ours) throws IOException {
         if (!Files.isReadable(directory)) {
-            // One may write in a directory that one may not list; then they stay, and nobody reads them.
+            // A directory can be writable without being listable. Leftovers then stay, and no program reads them.
             return;
         }
         try (DirectoryStream<Path> left = Files.newDirectoryStream(
@@ -224,23 +227,24 @@ public final class AtomicFile {
     }
 
     /**
-     * A content that is on the disk beside its file, and replaces it when committed. Closing discards it otherwise.
+     * New content that is on the disk beside its file, and replaces the file when committed. Closing without a commit
+     * discards it.
      *
      * @param path where the content is now: a name that begins with a dot and ends in {@code .new}
-     * @param target the file, which is no link
+     * @param target the file to replace, which is not a link
      */
     public record Pending(Path path, Path target) implements AutoCloseable {
         /**
-         * Puts it in the file's place.
+         * Renames the new content over the file.
          *
-         * @throws IOException when it cannot; the old file is untouched
+         * @throws IOException if that fails; the old file is untouched
          */
         public void commit() throws IOException {
             Files.move(path, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             DurableDirectory.flush(directory(target));
         }
 
-        /** Discards it, unless it was committed. */
+        /** Discards the new content, unless it was committed. */
         @Override
         public void close() throws IOException {
             Files.deleteIfExists(path);

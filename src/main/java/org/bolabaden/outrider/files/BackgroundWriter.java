@@ -6,16 +6,17 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Writes one file for a thread that must not wait for a disk. One write runs at a time and one waits: a newer write replaces
- * the waiting one, so each has to write the whole state. The writer has a thread only while there is something to write.
+ * Writes one file for a thread that must not wait for a disk. One write runs at a time and one waits: a newer write
+ * replaces the waiting one, so each has to write the whole state. The writer has a thread only while there is something
+ * to write.
  */
 public final class BackgroundWriter implements AutoCloseable {
-    // A stop waits for a busy disk, and not for one that hangs.
+    // A shutdown waits this long for a write: enough for a busy disk, without waiting for ever for one that hangs.
     private static final Duration AT_STOP = Duration.ofSeconds(3);
 
     private final ThreadPoolExecutor executor;
 
-    /** A writer whose thread has that name. */
+    /** Creates a writer whose thread has the given name. */
     public BackgroundWriter(String name) {
         executor = new ThreadPoolExecutor(
                 1,

@@ -9,12 +9,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a directory holds. */
+/** Lists and deletes the contents of directories. */
 public final class DirectoryListing {
     private DirectoryListing() {}
 
     /**
-     * Lists it, sorted by name.
+     * Lists the directory's entries, sorted by name.
      *
      * @throws IOException when it cannot be listed, or vanishes meanwhile
      */
@@ -27,7 +27,7 @@ public final class DirectoryListing {
     }
 
     /**
-     * All that is in it and below, each behind what it holds, itself last; no link is followed.
+     * Lists the whole tree with each directory after its contents, and the root last. Links are not followed.
      *
      * @throws IOException when it cannot be listed, or vanishes meanwhile
      */
@@ -40,7 +40,7 @@ public final class DirectoryListing {
     }
 
     /**
-     * Deletes it with all that is in it, if it is there.
+     * Deletes the directory with all its contents, if it exists.
      *
      * @throws IOException when something cannot be deleted
      */

@@ -10,27 +10,27 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Directories for files that shall survive a power cut, which they do no longer than the directories do. */
+/** Creates and flushes directories durably, since a file survives a power cut only if its directory does. */
 public final class DurableDirectory {
-    /** For {@link Files#createDirectory}: no one but the owner. */
+    /** The attribute for {@link Files#createDirectory} that gives only the owner access. */
     public static final FileAttribute<Set<PosixFilePermission>> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private DurableDirectory() {}
 
     /**
-     * Makes it and what is missing above it, on the disk when this returns; does nothing when it is there.
+     * Creates the directory and its missing parents, and flushes them to the disk. Does nothing if it exists.
      *
-     * @throws IOException when it cannot
+     * @throws IOException if a directory cannot be created
      */
     public static void make(Path directory) throws IOException {
         makeWith(directory);
     }
 
     /**
-     * The same for one that its owner alone may look into; those above it are as others.
+     * Works like {@link #make}, but only the owner may open the directory; its parents get the usual mode.
      *
-     * @throws IOException when it cannot
+     * @throws IOException if a directory cannot be created
      */
     public static void makePrivate(Path directory) throws IOException {
         makeWith(directory, PRIVATE);
@@ -51,13 +51,13 @@ public final class DurableDirectory {
         }
     }
 
-    /** What was made, renamed or deleted in it is on the disk when this returns, where its file system can do that. */
+    /** Flushes the directory's new, renamed and deleted entries to the disk, if its file system can do that. */
     public static void flush(Path directory) {
         try (FileChannel open = FileChannel.open(directory, StandardOpenOption.READ)) {
             open.force(true);
         } catch (IOException unsupported) {
-            // Some cannot, and some directories may be passed through and not read: a power cut in the next seconds
-            // may undo it there.
+            // Some file systems cannot flush a directory, and some directories are not readable. A power cut in the
+            // next seconds may then undo the change.
             assert !Files.notExists(directory);
         }
     }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.observe.PrintableText;
 
-/** A file of JSON that was kept by this program, and may have been damaged or edited since. */
+/** Reads a JSON file that this program saved, and that may have been damaged or edited since. */
 public final class JsonFile {
     private static final int LONGEST_MESSAGE = 300;
     private static final Pattern REPEATED = Pattern.compile("(token|value|field name) (?:'[^']*'|\"[^\"]*\")");
@@ -18,16 +18,17 @@ public final class JsonFile {
     private JsonFile() {}
 
     /**
-     * Reads it; nothing at all is a missing node.
+     * Reads the JSON file; an empty file gives a missing node.
      *
-     * @throws java.nio.file.NoSuchFileException it does not exist
-     * @throws IOException it cannot be read, or is no JSON: one line that names the file and the place
+     * @throws java.nio.file.NoSuchFileException if it does not exist
+     * @throws IOException if it cannot be read, or is not JSON; the message is one line that names the file and the
+     *     place
      */
     public static JsonNode read(Path file) throws IOException {
         try {
             return new ObjectMapper().readTree(Files.readAllBytes(file));
         } catch (JsonProcessingException broken) {
-            // Jackson's own message has a second line, and may repeat what it stumbled over.
+            // Jackson's own message is not used whole: it has a second line, and may quote the file's content.
             JsonLocation place = broken.getLocation();
             String at = place == null ? "" : ":" + place.getLineNr() + ":" + place.getColumnNr();
             throw new IOException(

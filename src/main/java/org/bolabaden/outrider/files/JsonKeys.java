@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the keys that a later release wrote into an offer. Such a key may restrict who is served, so the offer is not served. A later
- * release puts what earlier ones may safely skip below {@code notes}.
+ * Finds the keys that a later release wrote into an offer. Such a key may restrict who is served, so the offer is not
+ * served. A later release puts what earlier ones may safely skip below {@code notes}.
  */
 public final class JsonKeys {
     private static final int MOST = 5;

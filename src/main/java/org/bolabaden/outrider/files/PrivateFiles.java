@@ -17,29 +17,29 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes what is kept of the user's files to all but their owner: copies of a registry and of rendered files have in them
- * whatever he wrote, logins too. Links are left alone, with what they lead to.
+ * Makes the copies of the user's files readable by their owner only, since copies of a registry and of rendered files
+ * may hold logins. Symbolic links and their targets are left alone.
  */
 public final class PrivateFiles {
     private static final Set<PosixFilePermission> OWNERS = EnumSet.of(
             PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
-    // What lies there besides is not ours to judge: a socket that a group shall reach, outputs for a proxy, an event
-    // log.
+    // Only these entries of the state directory are made private. Others may need access: a group's socket, a proxy's
+    // outputs, an event log.
     private static final List<String> DIRECTORIES = List.of("registry", "outputs", "distribution");
     private static final Pattern FILES = Pattern.compile("(?:drains|peers|primaries|traefik)\\.json.*");
 
     private PrivateFiles() {}
 
     /**
-     * Closes what earlier releases, or somebody's copy of the directory, have left open in a state directory.
+     * Makes private the state files that an earlier release, or a copy of the directory, has left readable by others.
      *
-     * @return the first that could not be closed; empty: all are
+     * @return the first path that could not be made private; empty if all are
      */
     public static Optional<Path> closeState(Path stateDirectory) {
         List<Path> open = new ArrayList<>();
         for (String name : DIRECTORIES) {
             Path directory = stateDirectory.resolve(name);
-            // The directory itself is closed last: one that is has nothing open in it that can be reached.
+            // A directory is made private after its contents, so one that is private already need not be walked.
             if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS) && isOpen(directory)) {
                 closeTree(directory).ifPresent(open::add);
             }
@@ -51,16 +51,16 @@ public final class PrivateFiles {
                     .filter(file -> !close(file))
                     .forEach(open::add);
         } catch (IOException notThere) {
-            // Whoever writes there first makes it.
+            // The state directory does not exist yet; the first writer creates it.
             return open.stream().findFirst();
         }
         return open.stream().findFirst();
     }
 
     /**
-     * Closes a directory with all that is in it.
+     * Makes a directory and all its contents private.
      *
-     * @return the first that could not be closed; empty: all are
+     * @return the first path that could not be made private; empty if all are
      */
     public static Optional<Path> closeTree(Path directory) {
         List<Path> open = new ArrayList<>();

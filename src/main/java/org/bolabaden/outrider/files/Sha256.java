@@ -3,11 +3,11 @@ package org.bolabaden.outrider.files;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The hash that tells contents apart. */
+/** Supplies SHA-256, the hash by which contents are compared. */
 public final class Sha256 {
     private Sha256() {}
 
-    /** A new one, of nothing yet. */
+    /** Returns a new, empty SHA-256 digest. */
     public static MessageDigest digest() {
         try {
             return MessageDigest.getInstance("SHA-256");

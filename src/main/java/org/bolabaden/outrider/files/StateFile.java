@@ -5,44 +5,44 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 
 /**
- * One file of the state directory and the disk that may refuse it: that is told once, and so is that it takes the file again.
- * One thread at a time may write.
+ * Writes one file of the state directory, and reports once when writing fails and once when it works again. One thread
+ * at a time may write.
  */
 public final class StateFile {
     private final EventSink events;
-    private final String without;
+    private final String consequence;
     private volatile boolean behind;
 
-    /** How it is written. */
+    /** The action that writes the state file. */
     public interface Writing {
         void write() throws IOException;
     }
 
     /**
-     * One that the disk has not refused yet.
+     * Creates a state file whose writes have not failed yet.
      *
-     * @param without what it means to go on without it, for the event
+     * @param consequence the consequence of going on without the file, for the event
      */
-    public StateFile(EventSink events, String without) {
+    public StateFile(EventSink events, String consequence) {
         this.events = events;
-        this.without = without;
+        this.consequence = consequence;
     }
 
     /**
-     * Writes it.
+     * Runs the write, and reports if it begins or ceases to fail.
      *
-     * @return whether it is on the disk now
+     * @return true if the file is on the disk now
      */
     public boolean write(Writing writing) {
         try {
             writing.write();
             if (behind) {
-                events.emit(Event.info("state_written").reason("the disk takes it again: " + without + " no longer"));
+                events.emit(Event.info("state_written").reason("the disk takes it again: " + consequence + " no longer"));
             }
             behind = false;
         } catch (IOException failed) {
             if (!behind) {
-                events.emit(Event.warn("state_not_written").reason(failed + "; goes on without: " + without));
+                events.emit(Event.warn("state_not_written").reason(failed + "; goes on without: " + consequence));
             }
             behind = true;
         }

@@ -1,6 +1,6 @@
 /**
- * How this program keeps files of its own: whole or not at all, private where they have something of the user's, and tried again
- * when a disk refuses them.
+ * Writes this program's own files: whole or not at all, private if they hold the user's data, and again after a disk
+ * has refused them.
  */
 @NullMarked
 package org.bolabaden.outrider.files;
