@@ -25,14 +25,14 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HostName;
 
 /**
- * Which addresses host names stand for. Names are looked up on threads that may wait, one look-up a name at a time: Vert.x'
- * clients would ask the operating system on the event loop, and a name server that is silent would stop the loop for many
- * seconds. What was found last counts until a look-up finds something else, so that a name server that is away changes
- * nothing. Safe for use by several threads.
+ * Resolves and caches host names. Lookups run on worker threads, one for each name at a time: Vert.x' clients would ask
+ * the operating system on the event loop, where a silent name server would stop the loop for many seconds. The last
+ * addresses stay in use until a lookup finds others, so an unreachable name server changes nothing. Safe for use by
+ * several threads.
  */
 public final class HostResolver {
     private static final Duration FRESH = Duration.ofSeconds(30);
-    // A name that is not found may be there in a moment: a container that starts, a name server that comes back.
+    // A failed lookup is retried soon, since a container may be starting or a name server coming back.
     private static final Duration AGAIN = Duration.ofSeconds(2);
     private static final int MOST = 1_000;
     private static final int THREADS = 4;
@@ -47,31 +47,31 @@ public final class HostResolver {
     @FunctionalInterface
     public interface Lookup {
         /**
-         * The addresses, at least one.
+         * Returns the host's addresses, at least one.
          *
-         * @throws IOException when there are none
-         * @throws InterruptedException when the thread is to end
+         * @throws IOException if it has none
+         * @throws InterruptedException if the thread is to end
          */
         List<InetAddress> of(String host) throws IOException, InterruptedException;
 
-        /** The same, without the addresses that the rule keeps back. */
+        /** Returns a lookup that leaves out the addresses that the rule forbids. */
         default Lookup within(AddressRule rule) {
             return host -> rule.require(host, of(host));
         }
 
-        /** What the machine uses: hosts file, DNS, in the order that the JDK gives. */
+        /** Returns the machine's resolver (hosts file and DNS), which gives addresses in the JDK's order. */
         static Lookup ofTheMachine() {
             return host -> List.of(InetAddress.getAllByName(host));
         }
     }
 
-    /** What the last look-up that found anything has found, and why the last one found nothing. */
+    /** A cache entry: the addresses from the last successful lookup, and the error if the latest lookup failed. */
     private record Known(List<InetAddress> addresses, Optional<Throwable> failure, Instant until) {}
 
     /**
-     * Nothing is known yet.
+     * Creates a resolver with an empty cache.
      *
-     * @param workers look names up; stay open
+     * @param workers run the lookups; the resolver does not close them
      */
     public HostResolver(WorkerExecutor workers, Lookup lookup, InstantSource clock) {
         this.workers = workers;
@@ -79,7 +79,7 @@ public final class HostResolver {
         this.clock = clock;
     }
 
-    /** Those of the machine, looked up on threads that all clients of that Vert.x share. */
+    /** Returns a resolver that uses the machine's lookup, on threads that all clients of that Vert.x share. */
     public static HostResolver forClients(Vertx vertx) {
         return new HostResolver(
                 vertx.createSharedWorkerExecutor("client-resolver", THREADS),
@@ -88,10 +88,10 @@ public final class HostResolver {
     }
 
     /**
-     * Has the request sent to an address of the host that it names; its Host header and what its certificate is verified by
-     * stay as they are.
+     * Directs the request to a resolved address of its host. Its Host header and the name that the certificate must
+     * have stay as they are.
      *
-     * @param request with a host and a port, of an absolute URI or of a server that was set
+     * @param request must have a host and a port, from an absolute URI or a server that was set
      * @return the same request; fails with {@link UnknownHostException}
      */
     public Future<RequestOptions> resolve(RequestOptions request) {
@@ -104,9 +104,9 @@ public final class HostResolver {
     }
 
     /**
-     * The addresses, one at least: at once if any are known, else when they were looked up.
+     * Returns the host's addresses, at least one: at once if any are cached, else after a lookup.
      *
-     * @return fails with {@link UnknownHostException}, or what the look-up failed with
+     * @return fails with {@link UnknownHostException}, or with the lookup's error
      */
     public synchronized Future<List<InetAddress>> of(String host) {
         Optional<InetAddress> literal = HostName.literal(host);
@@ -118,7 +118,7 @@ public final class HostResolver {
             return ask(host);
         }
         Instant now = clock.instant();
-        // A clock that was put back makes nothing last longer.
+        // An entry that expires too far in the future is old too, so that setting the clock back does not prolong it.
         boolean old = !now.isBefore(found.until()) || found.until().isAfter(now.plus(FRESH));
         Future<List<InetAddress>> last = found.addresses().isEmpty()
                 ? Future.failedFuture(found.failure().orElseGet(() -> new UnknownHostException(host)))
@@ -159,8 +159,8 @@ public final class HostResolver {
     }
 
     /**
-     * The one of ours that is the same place as the one that was named: equal, or of the same port and address. If none is,
-     * the named one itself.
+     * Returns the endpoint among {@code ours} that equals the named one, or has the same port and address. If there is
+     * none, it returns the named endpoint.
      */
     public Endpoint canonical(Endpoint named, Collection<Endpoint> ours) {
         if (ours.contains(named)) {
@@ -174,18 +174,20 @@ public final class HostResolver {
                 .orElse(named);
     }
 
-    /** What is known now; has it looked up if that is nothing, or old. */
+    /** Returns the host's cached addresses without waiting, and starts a lookup if they are missing or old. */
     private List<InetAddress> now(String host) {
         Future<List<InetAddress>> answer = of(host);
         return answer.succeeded() ? answer.result() : List.of();
     }
 
-    /** The host of a URL as a resolver takes it. */
+    /** Strips the brackets from an IPv6 host of a URL, as a resolver needs it. */
     public static String withoutBrackets(String host) {
         return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /** The address as a URI has it, without brackets: without the interface of a link-local one, which no URI takes. */
+    /**
+     * Returns the address as text without brackets, and without a link-local address's interface, which no URI takes.
+     */
     public static String text(InetAddress address) {
         return address.getHostAddress().replaceFirst("%.*", "");
     }

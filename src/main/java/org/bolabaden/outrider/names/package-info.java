@@ -1,10 +1,10 @@
 /**
- * Host names for those who connect: in comes a name, out go its addresses, looked up where it may take long and remembered
- * while a name server is away. The checks of backends have a resolver of their own, by the rules of checks ({@code probe}).
- * Connects to nobody, and judges nobody.
+ * Resolves host names for the code that opens connections. In comes a name; out go its addresses, looked up on threads
+ * that may block and remembered while a name server is down. Checks of backends have their own resolver with their own
+ * rules ({@code probe}). This package opens no connection and judges no backend.
  *
- * <p>Vert.x' own resolver cannot be had in a native executable with Quarkus. So whoever connects asks here first, and
- * connects to the address; TLS and {@code Host} keep the name.
+ * <p>Vert.x' own resolver is not available in a native executable with Quarkus. So clients ask here first, and connect
+ * to the address; TLS and {@code Host} keep the name.
  */
 @NullMarked
 package org.bolabaden.outrider.names;
