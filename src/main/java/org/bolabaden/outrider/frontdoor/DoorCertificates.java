@@ -82,7 +82,7 @@ final class DoorCertificates {
         Optional<ShownChain> shown = ShownChain.at(name.door(), name.host());
         Seen before = seen.get(name);
         boolean same = before != null && before.shown().equals(shown);
-        // Equal chains share one copy.
+        // Equal certificate chains share one copy in memory.
         Optional<ShownChain> kept = seen.values().stream()
                 .map(Seen::shown)
                 .filter(shown::equals)

@@ -143,7 +143,10 @@ final class SessionShutdownSchedule {
         return pools.isEmpty();
     }
 
-    /** How long until the next look, in nanoseconds; 0 or less: it is due. Without meaning while {@link #idle}. */
+    /**
+     * Returns the nanoseconds until the next look for stale sessions; 0 or less if it is due. Meaningless while
+     * {@link #idle}.
+     */
     long dueIn(long now) {
         return nextAt - now;
     }

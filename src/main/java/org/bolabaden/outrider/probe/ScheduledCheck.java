@@ -101,7 +101,7 @@ final class ScheduledCheck extends DueQueue.Entry {
         timeoutsInARow = timedOut ? Math.min(SILENT_AFTER, timeoutsInARow + 1) : 0;
     }
 
-    /** Returns true if its next check will probably take the whole timeout. */
+    /** Returns true if the backend's next check will probably take the whole timeout. */
     boolean isSilent() {
         return timeoutsInARow >= SILENT_AFTER;
     }

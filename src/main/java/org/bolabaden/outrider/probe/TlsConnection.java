@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A hanging peer costs a small buffer: it grows only as records arrive that need it.
  */
 final class TlsConnection implements Connection {
-    /** More than one TLS record's plain text, and more than the encrypted bytes that are ever held back. */
+    /**
+     * The buffer size that a read needs: more than a TLS record's plain text, and than the encrypted bytes held back.
+     */
     static final int LARGEST_READ = 40 * 1024;
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);

@@ -39,7 +39,7 @@ final class PrimaryQuestions {
             link.ask(ANSWER, "INFO")
                     .onSuccess(answer -> ServerInfo.parse(answer.text())
                             .ifPresent(info -> listener.accept(facts -> facts.withInfo(info))))
-                    // Redis logs each refusal of its ACL.
+                    // After a refusal INFO is asked less often, because Redis logs each refusal of its ACL.
                     .onFailure(refused -> infoDue = settingsDue);
         }
     }
