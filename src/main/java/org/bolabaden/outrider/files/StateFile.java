@@ -37,7 +37,8 @@ public final class StateFile {
         try {
             writing.write();
             if (behind) {
-                events.emit(Event.info("state_written").reason("the disk takes it again: " + consequence + " no longer"));
+                events.emit(
+                        Event.info("state_written").reason("the disk takes it again: " + consequence + " no longer"));
             }
             behind = false;
         } catch (IOException failed) {

@@ -366,7 +366,8 @@ public record BackendHealth(
         };
     }
 
-    private BackendHealth moved(State next, Optional<TimeoutStreak> streak, ProbeResult result, Instant now, Rules rules) {
+    private BackendHealth moved(
+            State next, Optional<TimeoutStreak> streak, ProbeResult result, Instant now, Rules rules) {
         Latency measured = next.status() == Verdict.Status.DOWN ? Latency.UNKNOWN : latency.after(result);
         FlapPenalty flapped = flap.after(FlapPenalty.Step.of(state, next), now, rules.flap());
         Verdict judged = new VerdictRules(this, next, flapped, result, rules).at(now);

@@ -31,8 +31,7 @@ record DrainedBackends(Wishes wishes, Set<BackendId> drained, Set<BackendId> inW
             Map<BackendId, ActiveMaintenance.Open> windows = new HashMap<>();
             for (Backend backend : service.backends()) {
                 input.drain(service, backend).ifPresent(drain -> drains.put(backend.id(), drain));
-                ActiveMaintenance.draining(
-                                input.registry(), backend, service.maintenance(), input.now())
+                ActiveMaintenance.draining(input.registry(), backend, service.maintenance(), input.now())
                         .ifPresent(open -> windows.put(backend.id(), open));
             }
             return new Wishes(drains, windows);

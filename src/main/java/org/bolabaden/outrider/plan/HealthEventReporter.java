@@ -49,7 +49,8 @@ public final class HealthEventReporter implements Stage {
 
     @Override
     public void configure(Configuration running) {
-        healthEvents.retain(running.registry().backends().stream().map(Backend::id).collect(Collectors.toSet()));
+        healthEvents.retain(
+                running.registry().backends().stream().map(Backend::id).collect(Collectors.toSet()));
     }
 
     /** Emits the backend's event, and defers it if the backend is down while muted. Any thread may call it. */

@@ -125,8 +125,7 @@ public final class Planner {
         Set<ServiceName> panic = new HashSet<>();
         Set<BackendId> drained = new HashSet<>();
         Map<BackendId, Instant> undrained = new HashMap<>();
-        EventSilences silences = new EventSilences(
-                input.registry(), input.drains(), input::alive, input.now());
+        EventSilences silences = new EventSilences(input.registry(), input.drains(), input::alive, input.now());
         Stream.Builder<Instant> again = Stream.builder();
         input.registry().services().forEach((name, service) -> {
             if (service.primary().isPresent()) {
@@ -146,8 +145,7 @@ public final class Planner {
                     .orElseGet(() -> OneAtATime.of(service, weights.servers()));
             services.put(name, new ServicePlan(service, servers, pool.panic(), muted(service, silences), false));
         });
-        ActiveMaintenance.nextEdge(input.registry(), input.now())
-                .ifPresent(again::add);
+        ActiveMaintenance.nextEdge(input.registry(), input.now()).ifPresent(again::add);
         input.drains().nextEnd(input.now()).ifPresent(again::add);
         return new PlanResult(
                 new Plan(sequence, services, input.registry().forwarding()),

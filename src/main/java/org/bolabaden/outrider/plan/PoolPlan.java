@@ -57,8 +57,7 @@ final class PoolPlan {
         localServes = service.backends().stream()
                 .anyMatch(backend -> backend.local() && serves(backend) && !isAdopted(backend));
         peerServes = service.backends().stream().anyMatch(backend -> !backend.local() && serves(backend));
-        panic = input
-                .rules()
+        panic = input.rules()
                 .panic()
                 .filter(rule -> service.readsOf().isEmpty())
                 .flatMap(threshold -> new PanicThreshold(threshold)
@@ -91,7 +90,8 @@ final class PoolPlan {
         }
         if (isUp(backend)) {
             Role role = backend.local() || !localServes ? Role.ACTIVE : Role.FALLBACK;
-            String only = drainReason.map(why -> "; " + why + ", but nobody else can serve")
+            String only = drainReason
+                    .map(why -> "; " + why + ", but nobody else can serve")
                     .orElse("");
             return plan(backend, Admin.READY, backend.weight(), role, serving(backend, role) + only);
         }
@@ -119,7 +119,8 @@ final class PoolPlan {
                             + evidence(backend));
         }
         String held = panic.isPresent() && backend.local() && peerServes ? "; panic, but a peer that is up serves" : "";
-        String drained = drainReason.filter(why -> drainedBackends.isDrained(backend))
+        String drained = drainReason
+                .filter(why -> drainedBackends.isDrained(backend))
                 .map(why -> "; " + why)
                 .orElse("");
         String why = word(backend) + ": " + evidence(backend) + held + drained;
@@ -127,8 +128,7 @@ final class PoolPlan {
     }
 
     private ServerPlan plan(Backend backend, Admin admin, Weight weight, Role role, String reason) {
-        return new ServerPlan(
-                backend, admin, weight, role, input.address(backend), reason, caveats(backend, admin));
+        return new ServerPlan(backend, admin, weight, role, input.address(backend), reason, caveats(backend, admin));
     }
 
     private Set<Caveat> caveats(Backend backend, Admin admin) {
@@ -165,8 +165,7 @@ final class PoolPlan {
      */
     private boolean isPassedOver(Backend backend) {
         int answer = input.held(backend).map(BackendSnapshot::answer).orElse(0);
-        boolean passedBefore = input
-                .verdict(backend)
+        boolean passedBefore = input.verdict(backend)
                 .filter(verdict -> verdict.rule() == DecidingRule.FALL)
                 .isPresent();
         return drainedBackends.isAway(backend)
@@ -176,8 +175,7 @@ final class PoolPlan {
     }
 
     private Set<Caveat> answering(Backend backend) {
-        if (input
-                .verdict(backend)
+        if (input.verdict(backend)
                 .filter(verdict -> verdict.rule() == DecidingRule.NEVER_PASSED)
                 .isPresent()) {
             return Set.of(Caveat.NEVER_PASSED);

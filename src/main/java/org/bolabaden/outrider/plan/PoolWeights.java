@@ -107,8 +107,7 @@ final class PoolWeights {
         }
         again.add(input.now().plus(LatencyShares.PACE));
         Map<Backend, Latency> settled = new HashMap<>();
-        pool.forEach(server -> input
-                .held(server.backend())
+        pool.forEach(server -> input.held(server.backend())
                 .map(BackendSnapshot::latency)
                 .filter(Latency::settled)
                 .ifPresent(known -> settled.put(server.backend(), known)));

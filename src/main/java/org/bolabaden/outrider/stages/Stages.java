@@ -191,7 +191,9 @@ public record Stages(
     public Map<String, String> faults() {
         long now = System.nanoTime();
         Map<String, String> faults = new TreeMap<>();
-        heartbeats.get().forEach(heartbeat -> heartbeat.fault(now).ifPresent(fault -> faults.put(heartbeat.name(), fault)));
+        heartbeats
+                .get()
+                .forEach(heartbeat -> heartbeat.fault(now).ifPresent(fault -> faults.put(heartbeat.name(), fault)));
         return faults;
     }
 }
