@@ -44,8 +44,8 @@ public record BackendHealth(
      *                                                     pass, the rise-th in a row
      * </pre>
      *
-     * <p>HAProxy counts in the same way, but from its configuration a server starts as up and gets traffic before any check; here the first check decides at once, in either direction, because before it we know nothing that could
-     * weigh against its answer.
+     * <p>HAProxy counts in the same way, but from its configuration a server starts as up and gets traffic before any
+     * check. Here the first check decides at once, in either direction, because no earlier evidence weighs against it.
      */
     public sealed interface State {
         /** No check has finished yet. */
