@@ -83,7 +83,8 @@ record DiscoveredState(Configuration files, SharedServices.Known known, SharedSe
      * @param edge the advice on the settings of this node's Traefik; empty if it was never read
      * @param faults further lines of advice
      */
-    DiscoveryStatus status(List<AtHome> home, Optional<String> fault, Optional<EdgeAdvice> edge, List<String> faults) {
+    DiscoveryStatus status(
+            List<LocalOnlyRouter> home, Optional<String> fault, Optional<EdgeAdvice> edge, List<String> faults) {
         HopChoices choices = choices();
         HopAdvice hops = new HopAdvice(choices);
         Map<NodeName, Integer> offered = new TreeMap<>();

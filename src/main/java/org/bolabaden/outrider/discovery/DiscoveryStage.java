@@ -247,7 +247,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
                 .flatMap(Optional::stream)
                 .toList();
         DiscoveredState state = merged.state();
-        List<AtHome> home = passed.home(offers.seen().home());
+        List<LocalOnlyRouter> home = passed.home(offers.seen().home());
         Optional<String> fault = traefik.fault();
         Optional<EdgeAdvice> advice = offers.advice();
         return status.of(List.of(state, home, fault, advice, faults), () -> state.status(home, fault, advice, faults));

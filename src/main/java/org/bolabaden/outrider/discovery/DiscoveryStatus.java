@@ -20,7 +20,7 @@ import org.bolabaden.outrider.registry.NodeName;
  */
 public record DiscoveryStatus(
         boolean on,
-        List<AtHome> home,
+        List<LocalOnlyRouter> home,
         Optional<String> fault,
         Map<NodeName, Integer> offered,
         List<String> advice,

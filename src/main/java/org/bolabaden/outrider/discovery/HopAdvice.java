@@ -31,13 +31,13 @@ record HopAdvice(HopChoices fleet) {
     }
 
     /** This node's routes that nodes without the PROXY hop do not serve. */
-    Stream<AtHome> atHome() {
+    Stream<LocalOnlyRouter> atHome() {
         return ownRoutes()
                 .flatMap(route -> route.legs().entrySet().stream()
                         .filter(leg -> !leg.getValue().needs().excused()
                                 && needsProxy(leg.getKey(), leg.getValue().needs()))
                         .limit(1)
-                        .map(leg -> new AtHome(
+                        .map(leg -> new LocalOnlyRouter(
                                 route.router(),
                                 route.rule(),
                                 leg.getValue().needs().cause() + ". Only nodes with the PROXY hop serve it: "

@@ -28,7 +28,7 @@ final class OfferCollector {
     private final List<DoorRouters> doors;
     private final Instant now;
     private final Map<String, OfferedRoute> offered = new LinkedHashMap<>();
-    private final List<AtHome> home = new ArrayList<>();
+    private final List<LocalOnlyRouter> home = new ArrayList<>();
     private final Set<String> closed = new TreeSet<>();
     private final Map<String, OwnContainer> containers = new HashMap<>();
 
@@ -129,7 +129,7 @@ final class OfferCollector {
                                         .orElse(""),
                                 Set.of(door.scheme()))))
                 .toList();
-        home.add(new AtHome(
+        home.add(new LocalOnlyRouter(
                 router.shortName(),
                 router.ruleText(),
                 why,

@@ -32,7 +32,7 @@ record OfferRules(NodeName self, DiscoveryRules names, NodeAddresses nodes) {
      */
     record Judged(
             List<OfferedRoute> offered,
-            List<AtHome> home,
+            List<LocalOnlyRouter> home,
             Set<String> closed,
             Map<String, OwnContainer> containers,
             List<WideRouter> wide) {

@@ -36,7 +36,7 @@ final class OwnOffers {
      * @param home the routers that are not shared
      * @param containers the containers behind the routes, by the routes' keys
      */
-    record Seen(Optional<NodeOffers> offers, List<AtHome> home, Map<String, OwnContainer> containers) {}
+    record Seen(Optional<NodeOffers> offers, List<LocalOnlyRouter> home, Map<String, OwnContainer> containers) {}
 
     /** Cached result, reused until the configuration or the rules change. */
     private record Judgement(TraefikConfig traefik, NodeEdge edge, OfferRules rules, OfferRules.Judged judged) {}

@@ -130,11 +130,12 @@ final class PassedNames {
      * Returns the routers that no other node serves: the HTTP routers of the list that are not passed through, and the
      * TCP and UDP routers that are not.
      */
-    List<AtHome> home(List<AtHome> byHttp) {
+    List<LocalOnlyRouter> home(List<LocalOnlyRouter> byHttp) {
         return Stream.concat(
                         byHttp.stream().filter(one -> !through.hasJudged(one.router()) || isPlain(one)),
                         through.kept().stream()
-                                .map(one -> new AtHome(one.router(), one.rule(), one.reason(), List.of(), List.of())))
+                                .map(one -> new LocalOnlyRouter(
+                                        one.router(), one.rule(), one.reason(), List.of(), List.of())))
                 .toList();
     }
 
@@ -142,7 +143,7 @@ final class PassedNames {
      * Returns true for a router at the plain HTTP entry point. Traefik splits a router by entry point, and only the
      * parts with TLS are passed through.
      */
-    private static boolean isPlain(AtHome router) {
+    private static boolean isPlain(LocalOnlyRouter router) {
         return router.atDoors().stream().anyMatch(part -> part.schemes().contains(EdgeScheme.HTTP));
     }
 }

@@ -52,7 +52,7 @@ record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusal> refu
     }
 
     /** Returns this node's routes that the other nodes do not serve because the name belongs to another node. */
-    Stream<AtHome> atHome(List<OfferedRoute> own) {
+    Stream<LocalOnlyRouter> atHome(List<OfferedRoute> own) {
         return refused.stream()
                 .filter(refusal -> refusal.claim().node().equals(self) && refusal.kind() != Refusal.Kind.WRITTEN)
                 .flatMap(refusal -> own.stream()
@@ -60,7 +60,7 @@ record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusal> refu
                                 && route.host().equals(refusal.claim().host())
                                 && route.rule()
                                         .equals(refusal.claim().requests().rule()))
-                        .map(route -> new AtHome(
+                        .map(route -> new LocalOnlyRouter(
                                 route.router(),
                                 ShownRule.of(route.rule()),
                                 refusal.reason(),

@@ -165,7 +165,7 @@ class OfferRulesTest {
 
         assertThat(judged.kept()).containsExactlyInAnyOrder("own.example.org app@docker", "b.example.org appx1@docker");
         assertThat(judged.home())
-                .flatExtracting(AtHome::atDoors)
+                .flatExtracting(LocalOnlyRouter::atDoors)
                 .extracting(NodeOffers.HomeRouter::host)
                 .containsExactly("own.example.org");
     }
@@ -245,7 +245,7 @@ class OfferRulesTest {
 
         assertThat(judged.offered()).extracting(OfferedRoute::rule).containsExactly("Host(`shop.example.org`)");
         assertThat(judged.home())
-                .flatExtracting(AtHome::hosts)
+                .flatExtracting(LocalOnlyRouter::hosts)
                 .containsExactlyInAnyOrder("shop.node1.example.org", "shop");
     }
 }

@@ -11,9 +11,9 @@ import java.util.List;
  * @param hosts the hosts that it names; empty if it names none or does not work
  * @param atDoors its description for the other nodes, if it listens at an entry point for visitors
  */
-public record AtHome(
+public record LocalOnlyRouter(
         String router, String rule, String reason, List<String> hosts, List<NodeOffers.HomeRouter> atDoors) {
-    public AtHome {
+    public LocalOnlyRouter {
         hosts = List.copyOf(hosts);
         atDoors = List.copyOf(atDoors);
     }
