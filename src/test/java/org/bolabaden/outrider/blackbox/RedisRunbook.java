@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The commands of docs/redis.md, run by bash as they stand. Only the nodes' addresses lead to the servers of a test. */
+/** The commands of docs/redis-runbooks.md, run by bash as they stand. Only the nodes' addresses lead to the servers of a test. */
 final class RedisRunbook {
     private static final String TRANSLATION = """
             sudo() { echo %s; }
@@ -20,7 +20,7 @@ final class RedisRunbook {
 
     /** The first block of commands below that heading. */
     static String commands(String heading) throws IOException {
-        return Files.readString(Path.of("docs/redis.md"))
+        return Files.readString(Path.of("docs/redis-runbooks.md"))
                 .split("# " + heading + "\n", 2)[1]
                 .split("```sh\n", 2)[1]
                 .split("```", 2)[0];
@@ -34,7 +34,7 @@ final class RedisRunbook {
                     .formatted(
                             node, site.redis(node).port(), site.sentinel(node).port()));
         }
-        Process bash = new ProcessBuilder("bash", "-c", script + commands("Runbooks") + commands(heading))
+        Process bash = new ProcessBuilder("bash", "-c", script + commands("Before you begin") + commands(heading))
                 .redirectErrorStream(true)
                 .start();
         return new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Each runbook of docs/redis.md brings writes through HAProxy back. */
+/** Each runbook of docs/redis-runbooks.md brings writes through HAProxy back. */
 @Execution(ExecutionMode.CONCURRENT)
 class RedisRunbooksIT {
     @TempDir

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.cli.OutriderCommand;
 import org.bolabaden.outrider.deployment.ManualPage.Example;
@@ -28,20 +27,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /**
- * Every command in the manual runs. Those that want no sidecar do so for real, on the README's services.yaml, whose backends are
- * servers of this test; of all others the words are understood.
+ * Every command in the manual runs. Those that want no sidecar do so for real, on the manual's usual services, whose backends are
+ * servers of this test. All others are parsed. {@code HowToPagesIT} runs the commands that are shown with their output.
  */
 @Timeout(60)
 class ManualCommandsTest {
     private static final Set<String> WANT_NO_SIDECAR = Set.of("lint", "explain", "schema", "version", "completion");
-    private static final Pattern BACKEND = Pattern.compile("host: [\\w.]+, port: \\d+|\"node\\d[\\w.]*:\\d+\"");
     private static final CommandLine COMMANDS = new OutriderCommand().line();
     private static final List<HttpServer> SERVERS = new ArrayList<>();
 
     @TempDir
     static Path directory;
 
-    /** Bound and not listening: whoever looks for a sidecar there is refused. */
+    /** Bound and not listening: a command that looks for a sidecar there is refused. */
     private static Socket noSidecar;
 
     static List<ManualPage> pages() throws IOException {
@@ -49,20 +47,16 @@ class ManualCommandsTest {
     }
 
     @BeforeAll
-    static void writeTheReadmesFiles() throws IOException {
+    static void writeTheFiles() throws IOException {
         noSidecar = new Socket();
         noSidecar.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        String services = ManualPage.read(Path.of("README.md")).examples().stream()
-                .filter(example -> example.language().equals("yaml"))
-                .map(Example::text)
-                .findFirst()
-                .orElseThrow();
-        Files.writeString(
-                directory.resolve("services.yaml"),
-                BACKEND.matcher(services)
-                        .replaceAll(found -> found.group().startsWith("host")
-                                ? "host: 127.0.0.1, port: " + server()
-                                : "\"127.0.0.1:" + server() + "\""));
+        Files.writeString(directory.resolve("services.yaml"), """
+                version: 1
+                http:
+                  www.example.org: {aliases: [shop.example.org], backends: ["127.0.0.1:%d"]}
+                tcp:
+                  redis-main: {port: 16379, backends: ["127.0.0.1:%d"]}
+                """.formatted(server(), server()));
         Files.writeString(directory.resolve("watcher.yaml"), """
                 api: {listen: "127.0.0.1:%d", socket: off}
                 state_dir: %s
@@ -124,6 +118,19 @@ class ManualCommandsTest {
                     }
                     assertThat(command).as("the command in '%s'", mentioned).isNotSameAs(COMMANDS);
                 });
+    }
+
+    /** A command that is shown with its output has a prompt before it. */
+    @ParameterizedTest
+    @MethodSource("pages")
+    void everyCommandWithAPromptIsUnderstood(ManualPage page) {
+        page.examples().stream()
+                .filter(example -> example.language().equals("console"))
+                .flatMap(example -> example.text().lines())
+                .filter(line -> line.matches("\\w*\\$ .*"))
+                .flatMap(line -> ShellCommand.of(line.substring(line.indexOf("$ ") + 2)).stream())
+                .filter(command -> command.program().equals("outrider"))
+                .forEach(command -> COMMANDS.parseArgs(command.arguments().toArray(String[]::new)));
     }
 
     /** What stands in its fences, and between backticks if it is a whole command. */

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * A page of the manual, taken apart. Its fences say what they hold: {@code yaml} a file of Outrider's, {@code yaml traefik} and
- * the like a file of others, {@code sh} commands to type, {@code json}, or text that nobody looks at.
+ * the like a file of others, {@code sh} commands to type, {@code console} commands with what they print, {@code json}, or text
+ * that no test reads.
  *
  * @param file where it is, from the root of the checkout
  * @param anchors what may stand behind a {@code #} in a link to it
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
  * @param examples its fenced blocks
  * @param inline what stands between single backticks in its prose and tables
  */
-record ManualPage(Path file, Set<String> anchors, List<String> links, List<Example> examples, List<String> inline) {
+public record ManualPage(
+        Path file, Set<String> anchors, List<String> links, List<Example> examples, List<String> inline) {
     private static final Pattern FENCE = Pattern.compile("^ *```(.*)$");
     private static final Pattern HEADING = Pattern.compile("^#{1,6} +(.*)$");
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
@@ -33,9 +35,9 @@ record ManualPage(Path file, Set<String> anchors, List<String> links, List<Examp
      *
      * @param language what stands behind the fence, such as {@code yaml}, or {@code yaml traefik} for a file of others
      */
-    record Example(String language, String text) {}
+    public record Example(String language, String text) {}
 
-    /** Every page that somebody reads to use Outrider, or to work on it. */
+    /** Every page for users and developers. */
     static List<ManualPage> all() throws IOException {
         try (Stream<Path> docs = Files.walk(Path.of("docs"));
                 Stream<Path> deployment = Files.walk(Path.of("helm-free-deploy"))) {
@@ -50,7 +52,7 @@ record ManualPage(Path file, Set<String> anchors, List<String> links, List<Examp
         }
     }
 
-    static ManualPage read(Path file) {
+    public static ManualPage read(Path file) {
         Set<String> anchors = new HashSet<>();
         List<Example> examples = new ArrayList<>();
         StringBuilder prose = new StringBuilder();

@@ -35,6 +35,10 @@ class ManualTest {
     private static final Map<String, Set<String>> KEYS =
             SchemaPrinter.NAMES.stream().collect(Collectors.toMap(file -> file, ManualTest::keysOf));
 
+    /** What the installer has written into services.yaml before a how-to page adds to it. */
+    private static final String NODES =
+            "nodes: {node1.example.org: {}, node2.example.org: {}, node3.example.org: {}}\n";
+
     @TempDir
     Path directory;
 
@@ -73,14 +77,15 @@ class ManualTest {
         }
     }
 
-    /** A key of watcher.yaml such as {@code peers.token_file}; {@code api.sock} is a file. */
+    /** A key of watcher.yaml such as {@code peers.token_file}; {@code api.sock} is a file, and some words are labels of Traefik's. */
     @ParameterizedTest
     @MethodSource("pages")
     void everyKeyExists(ManualPage page) {
         JsonNode watcher = SCHEMAS.get("watcher");
 
         assertThat(page.inline())
-                .filteredOn(code -> code.matches("(?!api\\.sock$)[a-z_]+(\\.[a-z_]+)+"))
+                .filteredOn(code ->
+                        code.matches("(?!api\\.sock$|traefik\\.(enable|docker|http|tcp)\\b)[a-z_]+(\\.[a-z_]+)+"))
                 .filteredOn(code -> watcher.at("/properties/" + code.replaceAll("\\..*", ""))
                         .has("properties"))
                 .allMatch(code -> Stream.of(watcher, SCHEMAS.get("services"))
@@ -114,6 +119,11 @@ class ManualTest {
         }
         Files.writeString(directory.resolve("services.yaml"), "version: 1\n");
         Files.writeString(directory.resolve(file + ".yaml"), version + text);
+        if (text.startsWith("# Add to /etc/bolabaden/services.yaml")) {
+            Files.writeString(directory.resolve("watcher.yaml"), "node: node1.example.org\ndiscovery: {}\n");
+            Files.writeString(
+                    directory.resolve("services.yaml"), version + text + (text.contains("\nnodes:") ? "" : NODES));
+        }
         return new ConfigurationDirectory(directory, Map.of()).lint();
     }
 

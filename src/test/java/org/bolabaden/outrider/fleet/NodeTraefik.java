@@ -16,6 +16,7 @@ public final class NodeTraefik extends Daemon {
     private List<String> entryPoints =
             List.of("web: {address: ':80'}", "websecure: {address: ':443', " + TRUSTS_HEADERS + "}");
     private String settings = "api: {}";
+    private String moreProviders = "";
 
     NodeTraefik(FleetNode node) {
         super(node, "traefik");
@@ -49,17 +50,23 @@ public final class NodeTraefik extends Daemon {
         return this;
     }
 
+    /** A provider beside that of the files, as one line of YAML such as {@code docker: {}}. */
+    NodeTraefik provider(String yaml) {
+        moreProviders = ", " + yaml;
+        return this;
+    }
+
     @Override
     List<String> prepare() {
-        Path file = node().write(
-                        "traefik.yaml", """
+        Path file = node().write("traefik.yaml", """
                 global: {checkNewVersion: false, sendAnonymousUsage: false}
                 log: {level: WARN, noColor: true}
-                providers: {providersThrottleDuration: 200ms, file: {directory: %s, watch: true}}
+                providers: {providersThrottleDuration: 200ms, file: {directory: %s, watch: true}%s}
                 entryPoints:
                   %s
                 %s
-                """.formatted(node().dynamic(), String.join("\n  ", entryPoints), settings));
+                """.formatted(
+                        node().dynamic(), moreProviders, String.join("\n  ", entryPoints), settings));
         return List.of(program(line).toString(), "--configFile=" + file);
     }
 }

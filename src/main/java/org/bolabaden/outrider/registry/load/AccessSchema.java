@@ -32,20 +32,22 @@ final class AccessSchema {
     static final Schema<List<String>> ADDRESSES =
             new ListSchema<>(ADDRESS, 1, "a list of at least one address, such as [10.8.0.0/24]");
 
-    static final Key<List<String>> ALLOW = Key.optional("allow", ADDRESSES, "The only addresses that get in.");
-    static final Key<Path> BASIC_AUTH = FilePaths.limited("basic_auth", "File of logins, as `htpasswd -B` writes it.");
+    static final Key<List<String>> ALLOW =
+            Key.optional("allow", ADDRESSES, "The only addresses or ranges that may connect. Default: all.");
+    static final Key<Path> BASIC_AUTH =
+            FilePaths.limited("basic_auth", "File with users and their password hashes, as `htpasswd -B` writes it.");
 
     private static final ScalarSchema<URI> ASKED = PathUrls.of("the server that decides")
             .onlyIf(url -> Endpoint.of(url).port() > 0)
             .map(url -> URI.create(url.toASCIIString()));
-    private static final Key<URI> URL = Key.required("url", ASKED, "Where it is asked.");
+    private static final Key<URI> URL = Key.required("url", ASKED, "The URL at which the login server is asked.");
     private static final Key<List<String>> HEADERS = Key.optional(
             "headers",
             new ListSchema<>(
                     Scalars.matching("the name of a header", "1 to 64 letters, digits and hyphens", HeadersSchema.NAME),
                     0,
                     "a list such as [Remote-User]"),
-            "Those of its answer that the backend gets.");
+            "The headers of the login server's answer that the backend gets, such as Remote-User.");
     static final Key<Site.ForwardAuth> FORWARD_AUTH = Key.optional(
             "forward_auth",
             new LimitedSchema<>(
@@ -56,7 +58,7 @@ final class AccessSchema {
                                     List.of(URL, HEADERS),
                                     fields -> new Site.ForwardAuth(fields.value(URL), fields.list(HEADERS)))),
                     (limits, auth) -> limits.ofHost(Endpoint.of(auth.url()).host())),
-            "A server that lets each request in by 2xx.");
+            "A login server that is asked about each request. An answer of 2xx lets the request in.");
 
     private static final Pattern RATE = Pattern.compile("([1-9][0-9]{0,6}) */ *([1-9][0-9]{0,4})?([smh])");
     static final Key<Site.Rate> RATE_LIMIT = Key.optional(
@@ -67,9 +69,9 @@ final class AccessSchema {
                             AccessSchema::rate,
                             schema -> schema.put("pattern", "^" + RATE.pattern() + "$"))
                     .ofAmounts(),
-            "Requests of one address at one node: 100/10s.");
+            "How many requests one address may make at one node, such as 100/10s.");
     static final Key<Long> MAX_BODY =
-            Key.optional("max_body", Scalars.size("1kB", "100GB"), "The largest request: 10MB.");
+            Key.optional("max_body", Scalars.size("1kB", "100GB"), "The largest body of a request, such as 10MB.");
 
     private AccessSchema() {}
 

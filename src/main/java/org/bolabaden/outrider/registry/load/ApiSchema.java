@@ -27,7 +27,7 @@ final class ApiSchema {
             "Where it listens. Use a private address, never a public one.");
     private static final Key<Path> TOKEN_FILE = FilePaths.key(
             "token_file",
-            "File with the token for changes such as drains. Without it, only somebody on this machine may make"
+            "File with the token for changes such as drains. Without it, only a user of this machine may make"
                     + " changes, and not through a proxy.");
     private static final Key<Path> READ_TOKEN_FILE = FilePaths.key(
             "read_token_file",

@@ -52,7 +52,8 @@ final class CheckSchema {
             "all",
             PARTS,
             "Up to 16 checks that must all pass. Each has this check's keys, except interval, and its own on top.");
-    private static final Key<List<RawCheck>> ANY = Key.optional("any", PARTS, "The same, but one has to pass.");
+    private static final Key<List<RawCheck>> ANY =
+            Key.optional("any", PARTS, "Like all, but only one of the checks has to pass.");
 
     static final Schema<RawCheck> FORM = MappingSchema.of(
             "a mapping such as {type: http, path: /_healthz}",

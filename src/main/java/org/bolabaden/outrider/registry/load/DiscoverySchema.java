@@ -17,7 +17,7 @@ final class DiscoverySchema {
     private static final Key<URI> TRAEFIK = Key.optional(
             "traefik",
             BackendSchema.urlOf("Traefik's API"),
-            "This node's Traefik API. Default: `traefik.api`, else http://127.0.0.1:8080, else as visitors do.");
+            "This node's Traefik API. Default: `traefik.api`, else http://127.0.0.1:8080, else through the entry point for visitors.");
     private static final Key<URI> EDGE = Key.optional(
             "edge",
             BackendSchema.urlOf("this node's Traefik"),

@@ -37,7 +37,7 @@ final class DnsSchema {
     private static final Key<String> PROVIDER = Key.required(
             "provider",
             Scalars.word("a provider", List.of(CLOUDFLARE, RFC2136), word -> word),
-            "Who has the zone: Cloudflare, or a name server that takes dynamic updates (RFC 2136).");
+            "Where the zone is: Cloudflare, or a name server that takes dynamic updates (RFC 2136).");
     private static final Key<List<Located<String>>> NAMES = Key.required(
             "names",
             new ListSchema<>(

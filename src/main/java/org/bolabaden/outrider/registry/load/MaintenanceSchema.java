@@ -67,7 +67,7 @@ final class MaintenanceSchema {
     private static final Key<Mode> MODE = Key.optional(
                     "mode",
                     Scalars.word("a mode", Mode.class),
-                    "Mute warnings; or drain: also no new sessions, while somebody else can serve.")
+                    "Mute warnings; or drain: also no new sessions, while another backend can serve.")
             .byDefault(Mode.MUTE, Mode.MUTE.key());
     private static final Key<String> REASON = Key.optional(
             "reason",

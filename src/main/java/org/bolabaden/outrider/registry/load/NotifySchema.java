@@ -57,7 +57,7 @@ final class NotifySchema {
     private static final Key<Path> CA =
             FilePaths.key("ca", "PEM file with the authorities to trust. Default: the system's.");
     private static final Key<Level> MIN_LEVEL = Key.optional(
-                    "min_level", Scalars.word("a level", Level.class), "The lowest level of events to tell of.")
+                    "min_level", Scalars.word("a level", Level.class), "The lowest level of events to report.")
             .byDefault(Selection.DEFAULT.minLevel(), "warn");
     private static final Key<List<String>> EVENTS = Key.optional(
             "events",
@@ -66,9 +66,9 @@ final class NotifySchema {
                             .then(NotifySchema::event),
                     1,
                     "a list of events' names"),
-            "Tell of these events only. The end of a problem is always told. Default: all.");
+            "Report these events only. The end of a problem is always reported. Default: all.");
     private static final Key<List<ServiceName>> SERVICES = Key.optional(
-            "services", SERVICE_NAMES, "Tell of these services only. Default: all, and what concerns none.");
+            "services", SERVICE_NAMES, "Report these services only. Default: all, and what concerns none.");
     private static final Key<Duration> GROUP_FOR = Key.optional(
             "group_for",
             Scalars.duration("0s", "1h"),
@@ -131,7 +131,7 @@ final class NotifySchema {
         }
         String remedy = NearestName.of(name.value(), EventNames.ALL)
                 .map(near -> "did you mean '" + near + "'?")
-                .orElse("expected one of those in docs/monitoring.md, such as backend_down");
+                .orElse("expected one of those in docs/events.md, such as backend_down");
         where.problems().add(name, "there is no event " + QuotableText.name(name.value()) + ", " + remedy);
         return Optional.empty();
     }

@@ -27,7 +27,7 @@ final class PeersSchema {
                             fields -> new Peer(new NodeName(fields.value(NODE)), fields.value(URL))),
                     0,
                     "a list of peers"),
-            "Who they are. Default: the other nodes in services.yaml, at port 9180.");
+            "The other nodes and their URLs. Default: the other nodes in services.yaml, at port 9180.");
     private static final Key<Via> VIA = Key.optional(
                     "via",
                     Scalars.word("a carrier", Via.class),
@@ -46,7 +46,7 @@ final class PeersSchema {
             "How often each node asks the others. A drain reaches them within this time.");
     private static final Key<Path> TOKEN = FilePaths.key(
             "token_file",
-            "File with a token that is the same on all nodes. Without it anybody who reaches the port is believed.");
+            "File with a token that is the same on all nodes. Without it, every client that reaches the port is believed.");
     private static final Key<Path> CA = FilePaths.key(
             "ca_file", "PEM file with the authorities to trust for nodes reached by https. Default: the system's.");
     private static final Key<Path> CERTIFICATE = FilePaths.key(

@@ -47,7 +47,8 @@ public final class RegistrySchema {
                     "a mapping of nodes"),
             "The nodes: their names and addresses.");
 
-    private static final Key<RawCheck> CHECK = Key.optional("check", CheckSchema.FORM, "What their checks inherit.");
+    private static final Key<RawCheck> CHECK =
+            Key.optional("check", CheckSchema.FORM, "The keys that every check inherits.");
     private static final Schema<RawCheck> OF_SECTION = MappingSchema.of(
             "a mapping with check", List.of(CHECK), fields -> fields.get(CHECK).orElse(RawCheck.NOTHING));
     private static final Key<RawCheck> OF_HTTP =
@@ -62,8 +63,8 @@ public final class RegistrySchema {
             "allow_shrink",
             false,
             "Accept that more than half of the services or backends are gone. Without it such a change is held.");
-    static final Key<DiscoverySchema.Written> DISCOVERY =
-            Key.optional("discovery", DiscoverySchema.OF_REGISTRY, "Of services that containers' labels bring.");
+    static final Key<DiscoverySchema.Written> DISCOVERY = Key.optional(
+            "discovery", DiscoverySchema.OF_REGISTRY, "Rules for the services that containers' labels bring.");
     private static final Key<List<TableSchema.Row<String, Values>>> HTTP = Key.optional(
             "http",
             new TableSchema<>(SiteSchema.HOST, ServiceSchema.HTTP, "a mapping of host names to services"),

@@ -43,11 +43,11 @@ final class ServiceSchema {
     private static final Key<List<Located<RawBackend>>> HTTP_BACKENDS = Key.optional(
             "backends",
             SOME_BACKENDS,
-            "Where the service runs. Default: where [labels](discovery.md) say; then only check, balance, maintenance and nodes go.");
+            "Where the service runs. Default: where [labels](discovery.md) say; the service may then have only check, balance, maintenance and nodes.");
     static final Key<List<Located<String>>> NODES = Key.optional(
             "nodes",
             new ListSchema<>(Scalars.HOST.located(), 1, "a list of nodes"),
-            "Without backends: the only nodes whose containers serve it.");
+            "For a service without backends: the only nodes whose containers may serve it.");
     static final Key<Balance> BALANCE = Key.optional(
                     "balance", Scalars.word("a balance", Balance.class), "How new requests or sessions are spread.")
             .byDefault(Balance.ROUNDROBIN, Balance.ROUNDROBIN.key());

@@ -38,10 +38,10 @@ final class SiteSchema {
     private static final Schema<List<Located<String>>> SOME_HOSTS =
             new ListSchema<>(HOST.located(), 1, "a list of at least one host name");
 
-    static final Key<List<Located<String>>> HOSTS =
-            Key.optional("hosts", SOME_HOSTS, "Host names in place of its own name.");
-    static final Key<List<Located<String>>> SNI =
-            Key.optional("sni", SOME_HOSTS, "Its names in TLS, where services share a port.");
+    static final Key<List<Located<String>>> HOSTS = Key.optional(
+            "hosts", SOME_HOSTS, "The host names that the service takes. Default: the service's own name.");
+    static final Key<List<Located<String>>> SNI = Key.optional(
+            "sni", SOME_HOSTS, "The server names of TLS that this service takes, if several services share its port.");
     static final Key<List<String>> PATHS = Key.optional(
             "paths",
             new ListSchema<>(
@@ -52,8 +52,9 @@ final class SiteSchema {
                             .map(path -> path.replaceFirst("/([$]?)$", "$1")),
                     1,
                     "a list of at least one path, such as [/api]"),
-            "Only these, and all below those that do not end with $.");
-    private static final Key<Boolean> STRIP_PATH = Scalars.flag("strip_path", false, "The backend gets /api/x as /x.");
+            "The paths that the service takes, each with all paths below it. A path that ends with $ is taken alone. Default: all.");
+    private static final Key<Boolean> STRIP_PATH =
+            Scalars.flag("strip_path", false, "Remove the matched path, so that the backend gets /api/x as /x.");
 
     private static final Schema<Map<String, String>> HEADERS = HeadersSchema.byName(new TableSchema<>(
             Scalars.matching(
@@ -69,11 +70,15 @@ final class SiteSchema {
                     .map(String::strip)
                     .neverShown(),
             "a mapping of header names to values"));
-    private static final Key<Map<String, String>> REQUEST_HEADERS =
-            Key.optional("request_headers", HEADERS, "Set for the backend; \"\" takes one away.");
-    private static final Key<Map<String, String>> RESPONSE_HEADERS =
-            Key.optional("response_headers", HEADERS, "The same for visitors.");
-    private static final Key<Boolean> COMPRESS = Scalars.flag("compress", false, "Compress text.");
+    private static final Key<Map<String, String>> REQUEST_HEADERS = Key.optional(
+            "request_headers",
+            HEADERS,
+            "Headers to set in each request to the backend. The value \"\" removes a header.");
+    private static final Key<Map<String, String>> RESPONSE_HEADERS = Key.optional(
+            "response_headers",
+            HEADERS,
+            "Headers to set in each answer to a visitor. The value \"\" removes a header.");
+    private static final Key<Boolean> COMPRESS = Scalars.flag("compress", false, "Compress answers that are text.");
     static final Key<Map<String, String>> REDIRECTS = Key.optional(
             "redirects",
             HeadersSchema.byName(new TableSchema<>(
@@ -87,22 +92,24 @@ final class SiteSchema {
                             "a URL or a path, without a query",
                             "https?://[A-Za-z0-9._-]{1,253}(:[0-9]{1,5})?(/[A-Za-z0-9._~@:=+%/-]{0,1023})?|/(?!/)[A-Za-z0-9._~@:=+%/-]{0,1023}"),
                     "a mapping such as {/old: /new}")),
-            "From hosts or paths to URLs or paths.");
+            "Permanent redirects, each from a host or a path to a URL or a path.");
 
     private static final Key<Boolean> STICKY =
             Scalars.flag("sticky", false, "A cookie keeps a visitor with one backend.");
-    private static final Key<Duration> TIMEOUT =
-            Key.optional("timeout", Scalars.duration("1s", "24d"), "How long a backend may be silent.");
+    private static final Key<Duration> TIMEOUT = Key.optional(
+            "timeout",
+            Scalars.duration("1s", "24d"),
+            "How long a backend may be silent before the proxy gives the request or session up.");
 
     private static final Key<Integer> MAX_SESSIONS = Key.optional(
             "max_sessions",
             Scalars.wholeNumber("a number of sessions", 1, 1_000_000),
-            "Of HAProxy to one backend; more wait.");
+            "The most concurrent connections to each backend. Further requests wait for 5 s, and then get 503. HAProxy only.");
 
     private static final Key<List<Path>> ERROR_PAGES = Key.optional(
             "error_pages",
             new ListSchema<>(LimitedSchema.file(FilePaths.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
-            "HAProxy's own answers.");
+            "Files that replace HAProxy's error pages, named by their status, such as 503.html. HAProxy only.");
 
     // Those that HAProxy makes. And no other file of this node can be published so.
     private static final String ERROR_PAGE = "(40[013458]|413|429|50[0-4])[.](html|http)";
@@ -116,7 +123,7 @@ final class SiteSchema {
                     "their name in Traefik, such as clients@file",
                     "[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}(@[a-z]{1,64})?"),
             "Traefik's TLS options.");
-    private static final Key<Boolean> REQUIRED = Scalars.flag("required", true, "Send plain HTTP to HTTPS.");
+    private static final Key<Boolean> REQUIRED = Scalars.flag("required", true, "Redirect plain HTTP to HTTPS.");
     static final Key<Values> HTTPS = Key.optional(
             "https",
             MappingSchema.of(
@@ -125,9 +132,11 @@ final class SiteSchema {
                     fields -> fields),
             "TLS towards visitors.");
     private static final Key<Path> CERTIFICATE = Key.optional(
-            "certificate", LimitedSchema.file(FilePaths.PLAIN_FORM), "PEM file with its key: HAProxy ends TLS.");
-    static final Key<List<String>> ACCEPT_PROXY =
-            Key.optional("accept_proxy", AccessSchema.ADDRESSES, "Addresses that come with the PROXY protocol.");
+            "certificate",
+            LimitedSchema.file(FilePaths.PLAIN_FORM),
+            "PEM file with a certificate and its key. With it, HAProxy ends TLS for this service.");
+    static final Key<List<String>> ACCEPT_PROXY = Key.optional(
+            "accept_proxy", AccessSchema.ADDRESSES, "The addresses of proxies in front that send the PROXY protocol.");
 
     static final List<Key<?>> OF_HTTP = List.of(
             HOSTS,

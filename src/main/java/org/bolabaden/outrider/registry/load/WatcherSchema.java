@@ -51,7 +51,9 @@ final class WatcherSchema {
     private static final Key<Otlp> OTLP =
             Key.optional("otlp", OtlpSchema.FORM, "Send metrics, traces and logs to a collector over OTLP.");
     private static final Key<List<Receiver>> NOTIFY = Key.optional(
-            "notify", NotifySchema.FORM, "Who gets a message when something goes wrong, and when it is over.");
+            "notify",
+            NotifySchema.FORM,
+            "The receivers that get a message when something goes wrong, and when it is over.");
     private static final Key<DnsSettings> DNS =
             Key.optional("dns", DnsSchema.FORM, "This node's own public DNS records.");
     private static final Key<DiscoverySettings> DISCOVERY = Key.optional(
@@ -67,7 +69,7 @@ final class WatcherSchema {
     private static final Key<RegistryRights> REGISTRY_MAY = Key.optional(
             "registry_may",
             RegistryRightsSchema.FORM,
-            "What services.yaml may do on this node besides naming services. What the list lacks is not allowed."
+            "What services.yaml may do on this node besides naming services. Whatever is not listed is forbidden."
                     + " Default: everything.");
 
     static final MappingSchema<NodeSettings> FORM = MappingSchema.of(

@@ -33,7 +33,9 @@ final class WireSchema {
     }
 
     static final Key<Protocol> PROTOCOL = Key.optional(
-            "protocol", Scalars.word("a protocol", Protocol.class), "Towards backends. Default: that of the check.");
+            "protocol",
+            Scalars.word("a protocol", Protocol.class),
+            "The protocol towards the backends. Default: that of the check.");
     static final Key<Integer> SEND_PROXY = Key.optional(
             "send_proxy",
             Scalars.word("a version of the PROXY protocol", List.of(1, 2), version -> "v" + version),
