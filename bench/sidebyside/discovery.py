@@ -15,11 +15,11 @@ from .processes import Missed, await_that, cpu_seconds, free_port, rss_mib, runn
 
 TRAEFIK = os.path.join(os.environ.get("OUTRIDER_CACHE", os.path.expanduser("~/.cache/outrider")), "traefik", "3.6", "traefik")
 HOW = (
-    "Nodes on loopback, each a Traefik and an Outrider; names are spread evenly, and come by Traefik's REST provider as they would by labels. "
-    "The first node serves all names and is measured; the others only tell theirs, so that they leave it the machine. "
-    "A name is added on the second node, and counted from when that answers until the first does, over TLS. "
-    "*Traefik alone* is the part of that from the written file on. *Reading* is the thread that asks Traefik's API, at the entry point for visitors. "
-    "*Hop* is the median of what a request over a kept connection takes longer at the first node than at the second; *plain* the same by a router with nothing of ours."
+    "Each node runs a Traefik and an Outrider on loopback. The names are spread evenly over the nodes, and come by Traefik's REST "
+    "provider as they would by labels. The first node is measured. A name is added on the second node, and the time runs from that "
+    "node's first answer until the first node answers too, over TLS. *Traefik alone* is the part of that time after Outrider has "
+    "written its file. *Reading* is the share of a core that reading Traefik's API takes. *Hop* is how much longer a request on an open"
+    " connection takes through the first node, and *plain* is the same with a router written by hand."
 )
 
 

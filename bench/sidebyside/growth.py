@@ -16,10 +16,11 @@ NODES = 3
 CHANGES = 5
 ROUTES = ["/api/v1/status", "/api/v1/overview", "/api/v1/page", "/api/v1/services", "/metrics"]
 HOW = (
-    f"Services with {NODES} HTTP backends each, checked every 2 s; 6,000 are the most that a registry may have. In seconds; a command's include "
-    f"its own start. Changes, routes and drains are the median of {CHANGES}, the rest is of one run. Change: a service is added, until Traefik's "
-    "file has it, or until HAProxy answers for it, which takes a `haproxy -c` and a reload. Lost: how many servers are missing, from Traefik's "
-    "file or from HAProxy's rotation, at the worst moment of a restart."
+    f"Each service has {NODES} HTTP backends, checked every 2 s; a registry may have 6,000 such services. Times are in seconds, and "
+    f"those of commands include their own start. Changes, routes and drains are the median of {CHANGES} trials, and the rest is of one "
+    "run. A *change* adds a service, and lasts until Traefik's file has it, or until HAProxy answers for it after `haproxy -c` and a "
+    "reload. *Servers lost* are those missing from Traefik's file or from HAProxy's rotation at the worst moment of a restart of "
+    "Outrider."
 )
 
 

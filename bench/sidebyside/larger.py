@@ -7,10 +7,12 @@ from . import figures, hotpath
 SIZES = [3, 10, 30, 100, 300, 1000]
 MAIN = "org.bolabaden.outrider.peers.FleetSimulation"
 HOW = (
-    "Simulated on a clock of its own (`bench/java/…/peers/FleetSimulation.java`): judgement, pace and duties are the program's own classes, network and store are "
-    "not. Every node has the same backends, checked every 2 s with a timeout of 500 ms, 3 failures; with a store, 3 nodes observe each. Checks a second that one backend gets from all "
-    "nodes together, in ten quiet minutes, and in the worst 5 s after its death. Out: from the fault (killed, or hanging) until a node has taken it down; "
-    "median and 99th percentile of all nodes, and when the last one has (median of the trials). Exchange: bytes a second that one node sends and is sent while nothing happens, above TCP."
+    "These figures are simulated (`bench/java/…/peers/FleetSimulation.java`): the program's own classes decide, and the network, the "
+    "store and the clock are models. Every node checks the same backends every 2 s, with a timeout of 500 ms and 3 failures. With a "
+    "store, 3 nodes observe each backend. The first two figures are the checks a second that one backend gets from all nodes together, "
+    "in ten quiet minutes and in the worst 5 s after its death. *Out* is the time from the fault until a node has taken the backend "
+    "down, as the median and the 99th percentile of all nodes; *last* is that time for the slowest node. *Exchange* is the bytes a "
+    "second that one idle node sends and receives."
 )
 
 

@@ -14,9 +14,9 @@ from .processes import await_that
 SERVICES, NODES = 200, 5
 VICTIMS = 5
 HOW = (
-    f"{SERVICES * NODES:,} HTTP backends of {SERVICES} services on {NODES} nodes, with a year of history; headless Chromium, nothing cached, loopback, on the machine "
-    "that checks them too. Weight is HTML, style sheet, scripts and icon. Rows: until the "
-    "frame after the first row is in the document. Shown: from the time of the event of a verdict to its cell's change in the document; "
+    f"The page shows {SERVICES*NODES:,} HTTP backends of {SERVICES} services on {NODES} nodes, with a year of history. A headless "
+    "Chromium loads it over loopback with an empty cache. *Weight* is that of the HTML, the style sheet, the scripts and the icon. "
+    "*Rows* is the time until the first row is drawn. *Shown* is the time from a backend's change until the page shows it, while "
     f"{VICTIMS} backends are killed and started again."
 )
 
