@@ -4,12 +4,12 @@ import io.quarkus.runtime.annotations.QuarkusMain;
 import org.bolabaden.outrider.cli.CommandLineInterface;
 import org.bolabaden.outrider.names.JdkNameCache;
 
-/** Where the program starts. */
+/** The entry point of the program. */
 @QuarkusMain
 public final class Main {
     private Main() {}
 
-    /** Runs one command and ends with its exit code; without a command, the sidecar. */
+    /** Runs one command and exits with its exit code. Without a command, it runs the sidecar. */
     public static void main(String... args) {
         JdkNameCache.switchOff();
         System.exit(CommandLineInterface.execute(args));

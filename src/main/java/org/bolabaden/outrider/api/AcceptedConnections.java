@@ -6,37 +6,43 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 
 /**
- * Bounds how many connections there are, in all and from one address. They are counted as they are accepted, so that those
- * whose TLS handshake stops half-way are among them.
+ * Limits the number of connections, in total and from one address. Connections are counted when they are accepted, so
+ * that those with a stalled TLS handshake count too.
  */
 final class AcceptedConnections {
-    /** In all. */
+    /** The maximum number of connections in total. */
     static final int MOST = 1_024;
-    /** From one address: a reverse proxy has some, a page with a stream of events two. */
+    /**
+     * The maximum number of connections from one address. A reverse proxy needs several, and a status page with an
+     * event stream two.
+     */
     static final int MOST_OF_ONE = 128;
 
     private static final AttributeKey<AcceptedConnections> COUNTED =
             AttributeKey.valueOf(AcceptedConnections.class, "COUNTED");
 
-    private final ConnectionSlots<Channel> places = new ConnectionSlots<>(MOST, MOST_OF_ONE);
+    private final ConnectionSlots<Channel> slots = new ConnectionSlots<>(MOST, MOST_OF_ONE);
 
-    /** Counts one until it is closed, and closes whom it outdoes; false: that is this one itself. */
+    /**
+     * Counts a connection until it closes, and closes the one that it evicts. Returns false if the new connection
+     * itself was evicted.
+     */
     boolean admit(Channel channel) {
         String address = channel.remoteAddress() instanceof InetSocketAddress remote && remote.getAddress() != null
                 ? remote.getAddress().getHostAddress()
                 : "unknown";
         channel.attr(COUNTED).set(this);
-        Optional<Channel> outdone = places.enter(address, channel);
-        var _ = channel.closeFuture().addListener(closed -> places.leave(channel));
-        outdone.ifPresent(ConnectionLimit::hangUp);
-        return outdone.filter(channel::equals).isEmpty();
+        Optional<Channel> evicted = slots.enter(address, channel);
+        var _ = channel.closeFuture().addListener(closed -> slots.leave(channel));
+        evicted.ifPresent(ConnectionLimit::hangUp);
+        return evicted.filter(channel::equals).isEmpty();
     }
 
-    /** Who has that connection has shown who he is: nobody takes his place. Any thread. */
+    /** Marks a connection as authenticated, so that it is never evicted. Any thread may call this. */
     static void proven(Channel channel) {
         AcceptedConnections counted = channel.attr(COUNTED).get();
         if (counted != null) {
-            counted.places.prove(channel);
+            counted.slots.prove(channel);
         }
     }
 }

@@ -10,28 +10,27 @@ import org.bolabaden.outrider.plan.ServerPlan;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What an HAProxy elsewhere that asks by {@code agent-check} is told, in the words of its documentation (configuration
- * manual, {@code agent-check}). Pure.
+ * Makes the reply to a remote HAProxy's {@code agent-check}, in the syntax that HAProxy's configuration manual defines.
  *
- * <p>Who takes no new sessions has a weight of 0 %. The words {@code drain} and {@code ready} would end the maintenance
- * that an operator there has set by hand.
+ * <p>A server that takes no new sessions gets a weight of 0 %. The words {@code drain} and {@code ready} are avoided,
+ * because they would end maintenance that an operator has set by hand on that HAProxy.
  */
 final class AgentAnswer {
     private static final int WHOLE = 100;
     private static final int LONGEST_REASON = 200;
-    // Ends a drain, and any maintenance too.
+    // This word ends a drain in HAProxy, but also any maintenance.
     private static final String READY = "ready ";
 
     private AgentAnswer() {}
 
     /**
-     * The answer.
+     * Returns the reply to an agent check.
      *
-     * @param question what its {@code agent-send} says: {@code SERVICE/HOST:PORT}, or a node; nothing: this node
-     * @param told drains that are over, and of which an earlier release has told it to drain
-     * @return empty when there is nothing to say: HAProxy then leaves its server as it is
+     * @param question the check's {@code agent-send} text: {@code SERVICE/HOST:PORT}, a node, or nothing for this node
+     * @param legacyDrains drains that have ended, for which an earlier release sent "drain" to HAProxy
+     * @return empty if there is no reply; HAProxy then leaves its server as it is
      */
-    static Optional<String> to(String question, NodeName self, Plan plan, Drains drains, Drains told) {
+    static Optional<String> to(String question, NodeName self, Plan plan, Drains drains, Drains legacyDrains) {
         String asked = question.strip();
         if (asked.indexOf('/') >= 0) {
             return plan.services().values().stream()
@@ -39,14 +38,15 @@ final class AgentAnswer {
                             .filter(server -> server.backend().id().toString().equalsIgnoreCase(asked))
                             .map(server -> of(
                                     server,
-                                    told.covering(service.service(), server.backend())
+                                    legacyDrains
+                                            .covering(service.service(), server.backend())
                                             .isPresent())))
                     .findFirst();
         }
         String node = asked.isEmpty() ? self.value() : asked;
         boolean known = node.equalsIgnoreCase(self.value()) || servers(plan).anyMatch(server -> isOn(server, node));
         return known
-                ? Optional.of(isDrained(node, drains) ? up(0, false) : up(WHOLE, isDrained(node, told)))
+                ? Optional.of(isDrained(node, drains) ? up(0, false) : up(WHOLE, isDrained(node, legacyDrains)))
                 : Optional.empty();
     }
 
@@ -76,7 +76,7 @@ final class AgentAnswer {
         };
     }
 
-    /** A line break would begin another answer. */
+    /** The reason must be one line, because a line break would begin another reply. */
     private static String line(String reason) {
         return PrintableText.line(reason, LONGEST_REASON);
     }

@@ -14,11 +14,12 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.stages.Stages;
 
 /**
- * Answers the {@code agent-check} of HAProxys elsewhere, so that a balancer in front follows our drains: a connection, at
- * most a line that says about whom, and a line in return.
+ * Answers the {@code agent-check} of remote HAProxy instances, so that a load balancer in front follows this node's
+ * drains. On each connection the client sends at most one line that names the target, and gets one line back.
  */
 public final class AgentCheck implements AutoCloseable {
-    // Who sends a line does so with the connection; who sends none waits for ours.
+    // The wait for the client's line is short: a client either sends it right after connecting, or sends none and waits
+    // for the reply.
     private static final long QUESTION_MILLIS = 100;
     private static final int LONGEST_QUESTION = 512;
     private static final int IDLE_SECONDS = 5;
@@ -38,7 +39,7 @@ public final class AgentCheck implements AutoCloseable {
                 .connectHandler(this::asked);
     }
 
-    /** Begins to listen there; a port that is taken is told, and nothing else depends on it. */
+    /** Starts to listen. If the port is taken, an event reports it and the rest of the sidecar carries on. */
     public static AgentCheck start(Vertx vertx, Endpoint listen, Stages stages) {
         AgentCheck check = new AgentCheck(vertx, stages);
         check.server

@@ -10,14 +10,15 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 
 /**
- * By which names this sidecar may be called. A page that somebody was lured to can have its own name lead here after it was
- * loaded (DNS rebinding), and then the browser lets it read the answers: so names that are nobody's here are refused. An
- * address cannot be made to lead elsewhere, and a name without a dot is none that a stranger can own.
+ * The host names under which the API accepts requests. A malicious page can point its own name at this machine after it
+ * has loaded (DNS rebinding), and the browser then lets it read the responses. So unknown names are refused. IP
+ * addresses and names without a dot are accepted, because an attacker can neither redirect an address nor own such a
+ * name.
  */
 final class AllowedHosts {
     private AllowedHosts() {}
 
-    /** The names with a dot that are taken, in small letters. */
+    /** Returns the accepted host names, in lower case. Names without a dot are accepted without being listed. */
     static Set<String> of(NodeSettings settings, Registry registry) {
         return Stream.of(
                         Stream.of(
@@ -32,9 +33,9 @@ final class AllowedHosts {
     }
 
     /**
-     * Whether a request with that header is for us.
+     * Returns whether a request's {@code Host} header names this sidecar.
      *
-     * @param header {@code Host}, with or without a port
+     * @param header the header's value, with or without a port
      */
     static boolean isOne(String header, Set<String> names) {
         String name = SameOriginCheck.withoutPort(header).toLowerCase(Locale.ROOT);

@@ -13,15 +13,15 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 
 /**
- * Who is answered next. Two answers are made at once, and the others wait without a thread: eight workers that write metrics
- * would take a small machine's processor from the checks, and from whoever asks whether this process lives.
+ * Limits how many GET requests are answered at once. Two run, and the others wait without a thread. Eight workers that
+ * write metrics would take a small machine's CPU from the health checks and the liveness probe.
  */
 final class AnswerQueue {
-    /** So many answers are made at once. */
+    /** The number of responses that are produced at the same time. */
     static final int AT_ONCE = 2;
 
-    // The longer somebody takes, the more seldom he is looked after: a thousand who stopped cost the loop next to
-    // nothing.
+    // A slow client is polled at growing intervals between these bounds, so that a thousand stalled clients cost the
+    // event loop almost nothing.
     private static final long TAKING_MILLIS = 50;
     private static final long LONGEST_MILLIS = 1_600;
 
@@ -36,8 +36,8 @@ final class AnswerQueue {
     }
 
     /**
-     * Goes on with a question when it is its turn, and its caller has taken the answers to what he asked before: one who reads
-     * nothing is told little. On the request's event loop.
+     * Continues a request when it is its turn and the client has read its earlier responses, so a client that reads
+     * nothing is sent little. Call it on the request's event loop.
      */
     void await(RoutingContext context) {
         await(context, TAKING_MILLIS);
@@ -56,7 +56,7 @@ final class AnswerQueue {
         }
     }
 
-    /** Forgets those who went before they had their answer. */
+    /** Frees the turns of clients that disconnected before their response was complete. */
     void forgetGone() {
         synchronized (this) {
             answered.removeIf(
@@ -80,7 +80,7 @@ final class AnswerQueue {
         }
         context.addEndHandler(ended -> done(context));
         context.addHeadersEndHandler(written -> {
-            // It has no end, and costs next to nothing.
+            // An event stream gives up its turn, because it never ends and costs almost nothing.
             if (isStream(context.response())) {
                 done(context);
             }
@@ -95,7 +95,7 @@ final class AnswerQueue {
         next();
     }
 
-    /** Whether that is a stream of events, which ends when its reader goes. */
+    /** Returns whether the response is an event stream, which ends only when its client disconnects. */
     static boolean isStream(HttpServerResponse response) {
         String type = response.headers().get(HttpHeaders.CONTENT_TYPE);
         return type != null && type.startsWith("text/event-stream");

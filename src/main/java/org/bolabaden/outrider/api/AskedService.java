@@ -28,7 +28,10 @@ final class AskedService {
                 .orElseThrow(() -> new NotFoundException(TargetParser.noService(asked, stages.services())));
     }
 
-    /** Without a path it may be a service's name with a typing error, which a catch-all takes like any other. */
+    /**
+     * Without a path, the text may be a misspelt service name, which a catch-all router would match too. The message
+     * covers both cases.
+     */
     private static NotFoundException notServed(String asked, RequestTaker.OtherRouter router, Stages stages) {
         return new NotFoundException(
                 asked.contains("/")

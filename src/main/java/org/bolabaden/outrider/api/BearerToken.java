@@ -7,7 +7,10 @@ import java.util.Optional;
 import org.bolabaden.outrider.files.Sha256;
 import org.jspecify.annotations.Nullable;
 
-/** A bearer token. Compared by hashes, so that how long it takes tells nothing of it, not even its length. */
+/**
+ * A bearer token. Tokens are compared by their hashes, so that timing reveals nothing about the token, not even its
+ * length.
+ */
 final class BearerToken {
     private static final String SCHEME = "Bearer ";
     private static final String LOGIN = "Basic ";
@@ -20,15 +23,15 @@ final class BearerToken {
         empty = text.isEmpty();
     }
 
-    /** The one on a line, without white space around it. */
+    /** Returns the token in a line, without the white space around it. */
     static BearerToken of(String line) {
         return new BearerToken(line.strip());
     }
 
     /**
-     * Whether that is the one; nothing matches an empty one.
+     * Returns whether the header presents this token as a bearer token. An empty token never matches.
      *
-     * @param header {@code Authorization}; null: none came
+     * @param header the {@code Authorization} header; null if there is none
      */
     boolean isIn(@Nullable String header) {
         return isSame(Optional.ofNullable(header)
@@ -36,7 +39,10 @@ final class BearerToken {
                 .map(text -> text.substring(SCHEME.length()).strip()));
     }
 
-    /** Whether it is the one, or the password of a login by whatever name, as a browser asks for it. */
+    /**
+     * Returns whether the header presents this token, as a bearer token or as the password of a browser's Basic login
+     * with any user name.
+     */
     boolean isInLogin(@Nullable String header) {
         return isIn(header) || isSame(Optional.ofNullable(header).flatMap(BearerToken::password));
     }
@@ -60,7 +66,7 @@ final class BearerToken {
         return same && !empty;
     }
 
-    /** Whether that header presents a token at all, a right or a wrong one. */
+    /** Returns whether the header presents a bearer token at all, right or wrong. */
     static boolean isBearer(@Nullable String header) {
         return header != null && header.regionMatches(true, 0, SCHEME, 0, SCHEME.length());
     }

@@ -1,20 +1,21 @@
 package org.bolabaden.outrider.api;
 
-/** Who sends a request, as its connection and its head tell. */
+/** The origin of a request, as far as its connection and headers show it. */
 sealed interface Caller {
-    /** The operator, over the command line's own socket, which none but its group can open. */
+    /** The operator, connected over the command socket, which only the sidecar's group can open. */
     record Operator() implements Caller {}
 
-    /** Somebody who is on this machine himself. */
+    /** A user who sends the request directly from this machine. */
     record InPerson() implements Caller {}
 
     /**
-     * Somebody whom a program on this machine forwards, as a reverse proxy does: he may be anybody.
+     * A client whose request a program on this machine, such as a reverse proxy, has forwarded. The client may be
+     * anywhere.
      *
-     * @param sign what shows it, as the end of a sentence
+     * @param sign the evidence of forwarding, as the end of a sentence
      */
     record Forwarded(String sign) implements Caller {}
 
-    /** Another machine. */
+    /** A client on another machine. */
     record Elsewhere() implements Caller {}
 }

@@ -18,14 +18,15 @@ import org.bolabaden.outrider.stages.Stages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells who sends a request. A connection from 127.0.0.1 is no proof that somebody is on this machine: whatever forwards on it
- * lends its address to everybody.
+ * Determines the origin of a request. A connection from 127.0.0.1 does not prove that the client is on this machine,
+ * because a local proxy gives that address to all of its clients.
  */
 @ApplicationScoped
 class Callers {
     private static final Path CONTAINER_USERS = Path.of("/etc/subuid");
     private static final Path SELF = Path.of("/proc/self");
-    // Nobody can be told any more: a proxy hangs up when its visitor does.
+    // The reason if the connection has closed and its owner can no longer be found. A proxy disconnects when its client
+    // does.
     private static final String GONE = "who sent it has hung up";
 
     private final Stages stages;
@@ -34,13 +35,13 @@ class Callers {
         this.stages = stages;
     }
 
-    /** Whether it comes over the command line's own socket. Costs nothing, on any thread. */
+    /** Returns whether the request came over the command socket. This is cheap, and safe on any thread. */
     static boolean isOperator(HttpServerRequest request) {
         SocketAddress remote = request.remoteAddress();
         return remote != null && remote.isDomainSocket();
     }
 
-    /** The address that it comes from, as it is told and counted. */
+    /** Returns the client's address, as it is used in messages and limits. */
     static String address(HttpServerRequest request) {
         SocketAddress remote = request.remoteAddress();
         String address = remote == null ? null : remote.hostAddress();
@@ -48,8 +49,8 @@ class Callers {
     }
 
     /**
-     * Whether it is on this machine, as far as the head of the request tells: enough for health, which is asked for by users of
-     * services too. Costs nothing, on any thread.
+     * Returns whether the client is on this machine, judged by the request's address and headers only. That is enough
+     * for the health routes, which service accounts call too. This is cheap, and safe on any thread.
      */
     boolean isMonitorHere(HttpServerRequest request) {
         return SameOriginCheck.isLoopback(address(request))
@@ -57,7 +58,10 @@ class Callers {
                         .isEmpty();
     }
 
-    /** Who it is. Reads the kernel's table of connections: for requests that change something, on a worker. */
+    /**
+     * Returns the origin of a request. It reads the kernel's connection table, so it is used only for changes, on a
+     * worker thread.
+     */
     Caller of(HttpServerRequest request) {
         if (isOperator(request)) {
             return new Caller.Operator();
@@ -71,27 +75,31 @@ class Callers {
                 .orElseGet(Caller.InPerson::new);
     }
 
-    /** What whose connection it is shows; empty: it is a person's, or the kernel does not tell. */
+    /**
+     * Returns evidence of forwarding from the user that owns the connection. It is empty if that user is a person, or
+     * if the kernel does not say.
+     */
     private static Optional<String> owner(HttpServerRequest request) {
-        Optional<InetSocketAddress> his = place(request.remoteAddress());
-        Optional<InetSocketAddress> ours = place(request.localAddress());
-        return his.isEmpty() || ours.isEmpty() ? Optional.of(GONE) : owner(his.get(), ours.get());
+        Optional<InetSocketAddress> client = endpoint(request.remoteAddress());
+        Optional<InetSocketAddress> server = endpoint(request.localAddress());
+        return client.isEmpty() || server.isEmpty() ? Optional.of(GONE) : owner(client.get(), server.get());
     }
 
-    private static Optional<String> owner(InetSocketAddress his, InetSocketAddress ours) {
+    private static Optional<String> owner(InetSocketAddress client, InetSocketAddress server) {
         try {
-            // First: a check that gives up meanwhile is gone from the table then.
+            // Read this process's sockets first: a check that gives up in between is then missing from the connection
+            // table too.
             Set<String> open = SocketOwners.openHere();
-            SocketOwners owners = SocketOwners.read(his, ours);
+            SocketOwners owners = SocketOwners.read(client, server);
             if (owners.isEmpty()) {
-                // Not even that we listen is told.
+                // The kernel's table is unusable: it does not even show this sidecar's listener.
                 return Optional.empty();
             }
-            Optional<Integer> caller = owners.caller(his, ours);
+            Optional<Integer> caller = owners.caller(client, server);
             if (caller.isEmpty()) {
                 return Optional.of(GONE);
             }
-            if (owners.isThisProcess(open, his, ours)) {
+            if (owners.isThisProcess(open, client, server)) {
                 return Optional.of("it is a check of this very sidecar");
             }
             return caller.filter(Callers::isService)
@@ -102,8 +110,11 @@ class Callers {
         }
     }
 
-    /** An end of a connection; empty: it has none any more, and is said to be at all addresses or at none. */
-    private static Optional<InetSocketAddress> place(@Nullable SocketAddress address) {
+    /**
+     * Returns one end of a connection. It is empty if the connection has closed, and so reports a wildcard address or
+     * none.
+     */
+    private static Optional<InetSocketAddress> endpoint(@Nullable SocketAddress address) {
         String host = address == null ? null : address.hostAddress();
         if (address == null || host == null || address.port() < 1) {
             return Optional.empty();
@@ -114,14 +125,14 @@ class Callers {
 
     private static boolean isService(int uid) {
         try (Stream<String> ranges = Files.lines(CONTAINER_USERS, StandardCharsets.ISO_8859_1)) {
-            return ServiceAccounts.isOne(uid, own(), ranges);
+            return ServiceAccounts.isOne(uid, ownUid(), ranges);
         } catch (IOException | UncheckedIOException none) {
-            return ServiceAccounts.isOne(uid, own(), Stream.empty());
+            return ServiceAccounts.isOne(uid, ownUid(), Stream.empty());
         }
     }
 
-    /** Whom this process acts as; root, if the kernel does not tell. */
-    private static int own() {
+    /** Returns this process's uid, or root's if the kernel does not say. */
+    private static int ownUid() {
         try {
             return (Integer) Files.getAttribute(SELF, "unix:uid");
         } catch (IOException untold) {

@@ -15,27 +15,27 @@ import org.bolabaden.outrider.certificates.NewestValid;
 import org.bolabaden.outrider.certificates.PeerCertificates;
 import org.bolabaden.outrider.stages.Stages;
 
-/** The certificates of the fleet and of this node's edge, as JSON. It has no private key. */
+/** The certificates of the fleet and of this node's proxy, as JSON. It never contains a private key. */
 @RegisterForReflection
 public final class CertificatesJson {
     private CertificatesJson() {}
 
     /**
-     * All that is known here.
+     * All certificates that this node knows of.
      *
      * @param shared whether {@code certificates:} is set on this node
-     * @param certificates one for each set of names that the fleet holds or wants
-     * @param edge what this node's edge shows, wherever it came from
+     * @param certificates one entry for each set of names that the fleet holds or needs a certificate for
+     * @param edge the certificates that this node's proxy presents, whatever their origin
      */
     public record Listing(boolean shared, List<OfNames> certificates, List<AtEdge> edge, List<Trouble> problems) {}
 
     /**
-     * One set of names.
+     * The state of the certificate for one set of host names.
      *
      * @param certificate the newest valid one that a node holds; absent: there is none yet
      * @param heldBy the nodes that answer and hold it
      * @param missingAt the nodes that answer, have {@code certificates:}, and do not hold it
-     * @param state what its orderer does now or next
+     * @param state what the ordering node does now or next
      * @param due when it is ordered next
      * @param failure the last order that failed, until one succeeds
      */
@@ -49,10 +49,10 @@ public final class CertificatesJson {
             Optional<OrderFailure> failure) {}
 
     /**
-     * A certificate.
+     * A certificate that a node holds.
      *
      * @param origin {@code ordered} or {@code imported}
-     * @param by the node that did that
+     * @param by the node that ordered or imported it
      */
     public record Issued(
             String fingerprint, Instant notBefore, Instant notAfter, boolean valid, String origin, String by) {}
@@ -60,13 +60,13 @@ public final class CertificatesJson {
     /** An order that failed. */
     public record OrderFailure(String node, Instant at, String reason, String remedy) {}
 
-    /** A certificate that the edge shows for those hosts. */
+    /** A certificate that this node's proxy presents for the listed hosts. */
     public record AtEdge(List<String> names, Instant notAfter, boolean valid, List<String> hosts) {}
 
-    /** What keeps a certificate from visitors, now or soon. */
+    /** A problem that leaves clients without a valid certificate, now or soon. */
     public record Trouble(String title, String why, String next) {}
 
-    /** The sets of names that this node orders now. */
+    /** The sets of names for which this node is ordering a certificate now. */
     public record Renewals(List<List<String>> renewing) {}
 
     static Listing of(Stages stages, Instant now) {

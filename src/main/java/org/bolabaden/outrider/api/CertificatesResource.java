@@ -28,7 +28,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.ResponseStatus;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the certificates, and renews by force. */
+/** The API routes that list the certificates and force a renewal. */
 @Path("/api/v1/certificates")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Certificates Resource")
@@ -43,7 +43,6 @@ public class CertificatesResource {
         this.guard = guard;
     }
 
-    /** The list. */
     @GET
     @Blocking
     @Operation(
@@ -53,7 +52,7 @@ public class CertificatesResource {
         return CertificatesJson.of(stages, Instant.now());
     }
 
-    /** Answers at once; the order follows. */
+    /** Starts a renewal and returns at once. The order runs in the background. */
     @POST
     @Path("/renewals")
     @Blocking

@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Vert.x' own server behind a UNIX socket. It would listen on one with a native transport alone, which the executable does
- * not have; so Netty's portable channel takes the connections and hands them over. Their remote address is the socket's
- * own, by which they are told from all others.
+ * Vert.x's HTTP server on a UNIX socket. Vert.x itself listens on one only with a native transport, which the
+ * executable lacks, so Netty's portable channel accepts the connections and hands them over. Their remote address is
+ * set to the socket's path, which tells them from all other connections.
  */
 final class CommandServer extends HttpServerImpl {
     private static final long LONGEST_END_MILLIS = 500;
@@ -35,9 +35,9 @@ final class CommandServer extends HttpServerImpl {
     }
 
     /**
-     * Takes connections there from now on. Blocks until it does.
+     * Starts to accept connections at the path, and blocks until it does.
      *
-     * @throws IOException when that is not possible
+     * @throws IOException when the socket cannot be opened
      */
     void listen(Path path) throws IOException {
         SocketFile made = SocketFile.listen(path);
@@ -59,7 +59,7 @@ final class CommandServer extends HttpServerImpl {
                 .register()
                 .awaitUninterruptibly();
         if (!registered.isSuccess()) {
-            // Else commands would reach a socket on which nobody answers.
+            // Remove the socket, or commands would connect to one on which no server answers.
             made.close();
             throw new IOException(registered.cause());
         }
@@ -67,7 +67,7 @@ final class CommandServer extends HttpServerImpl {
         listening = Optional.of(registered.channel());
     }
 
-    /** Takes no more connections, and takes the socket away; those that are open go on. */
+    /** Stops accepting connections and removes the socket. Open connections continue. */
     void leave() {
         listening.ifPresent(channel -> channel.close().awaitUninterruptibly(LONGEST_END_MILLIS));
         file.ifPresent(SocketFile::close);

@@ -19,28 +19,34 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds what anybody can have open: each connection only for as long as it is used. One on which a request comes byte by
- * byte looks busy to an idle timeout; here it is measured from when the last request ended, whatever has arrived since.
+ * Closes connections that are idle or too slow. A request that arrives byte by byte looks busy to an idle timeout, so
+ * time is measured here from the end of the last request, whatever has arrived since.
  *
- * <p>And what readers can leave lying: an answer is written into memory at once, so that a reader who stops holds no thread,
- * and all answers that are not taken away have one bound. Beyond it, who has been at it for longest is hung up on.
+ * <p>It also limits unsent responses. A response is written to memory at once, so that a stalled client holds no
+ * thread, and all unsent responses share one limit. Beyond it, the connections that have been stalled longest are
+ * closed.
  */
 @ApplicationScoped
 class ConnectionLimit {
-    /** From the connection to the end of the first request's head. */
+    /** The time limit from a new connection to the end of its first request's headers. */
     static final Duration FIRST = Duration.ofSeconds(10);
-    /** From the end of a request to the end of the next one's head; peers ask once a minute at the least. */
+    /**
+     * The time limit from the end of a request to the end of the next one's headers. Peers poll at least once a minute.
+     */
     static final Duration NEXT = Duration.ofSeconds(75);
-    /** Of a request's body, which is a line or two. */
+    /** The time limit for receiving a request's body, which is only a line or two. */
     static final Duration BODY = Duration.ofSeconds(10);
-    /** Of an answer: a reload takes up to a minute, and what is not taken away by then is not wanted. */
+    /**
+     * The time limit for a response. A reload takes up to a minute, and a client that has not read the response by this
+     * time does not want it.
+     */
     static final Duration ANSWER = Duration.ofMinutes(3);
 
-    /** Of all answers, not taken away yet: a quarter of the heap on the JVM. */
+    /** The limit on the unsent bytes of all responses together: a quarter of the heap on the JVM. */
     static final long MOST_UNSENT = 16L << 20;
     /**
-     * Of one answer, until who writes it has to wait: a scrape of some 10,000 backends. Before all that are made at once
-     * wait ({@link AnswerQueue#AT_ONCE}), there is more than {@link #MOST_UNSENT}.
+     * The unsent bytes of one response at which its writer has to wait: a scrape of about 10,000 backends. The total
+     * exceeds {@link #MOST_UNSENT} before all {@link AnswerQueue#AT_ONCE} writers wait.
      */
     static final int MOST_UNSENT_OF_ONE = 8 << 20;
 
@@ -48,16 +54,16 @@ class ConnectionLimit {
 
     private final Vertx vertx;
     private final AnswerQueue turns;
-    // Who reads much here does not have another node take this one for dead.
+    // Peers have their own queue, so that a busy reader cannot make another node take this one for dead.
     private final AnswerQueue peers;
     private final Map<HttpConnection, Visit> visits = new ConcurrentHashMap<>();
 
     private record State(@Nullable HttpServerRequest first, boolean came, long sinceNanos) {}
 
-    /** What a reader has not taken away. */
+    /** The bytes of a connection that its client has not read yet. */
     private record Unsent(HttpConnection connection, long bytes, long sinceNanos) {}
 
-    /** A connection: its requests that are not answered yet, and since when it is as it is. */
+    /** The state of one connection: its unanswered requests, and when that state last changed. */
     private static final class Visit {
         private final Deque<HttpServerRequest> open = new ArrayDeque<>();
         private long sinceNanos = System.nanoTime();
@@ -74,7 +80,8 @@ class ConnectionLimit {
             sinceNanos = System.nanoTime();
         }
 
-        // The request is asked outside of our lock: it takes its connection's, which who tells of its end holds.
+        // The request is queried outside this object's lock, to avoid a deadlock: the query takes the connection's
+        // lock, which the end handler holds.
         boolean isOverdue(long nowNanos, boolean unsent) {
             State now = state();
             HttpServerRequest first = now.first();
@@ -95,19 +102,19 @@ class ConnectionLimit {
         peers = new AnswerQueue(vertx);
     }
 
-    /** Begins to look for those that are overdue; the timer's number. */
+    /** Starts the periodic search for overdue connections, and returns the timer's id. */
     long watch() {
         return vertx.setPeriodic(LOOK_MILLIS, tick -> closeOverdue());
     }
 
-    /** A new one. */
+    /** Begins to track a new connection. */
     void opened(HttpConnection connection) {
         visits.put(connection, new Visit());
         ((ConnectionBase) connection).doSetWriteQueueMaxSize(MOST_UNSENT_OF_ONE);
         connection.closeHandler(closed -> visits.remove(connection));
     }
 
-    /** A request whose head is complete. */
+    /** Records a request whose headers are complete. */
     void requested(RoutingContext context) {
         HttpServerRequest request = context.request();
         Visit visit = visits.get(request.connection());
@@ -117,12 +124,12 @@ class ConnectionLimit {
         }
     }
 
-    /** Its caller has shown who he is: by a right token, or in another way that nobody else can. Any thread. */
+    /** Marks the request's connection as authenticated, by a valid token or another proof. Any thread may call this. */
     void proven(HttpServerRequest request) {
         AcceptedConnections.proven(channel(request.connection()));
     }
 
-    /** Goes on with a question when it is its turn. On the request's event loop. */
+    /** Continues a request when it is its turn. Call it on the request's event loop. */
     void inTurn(RoutingContext context) {
         (context.request().path().equals(PeersResource.LOCAL) ? peers : turns).await(context);
     }
@@ -139,7 +146,10 @@ class ConnectionLimit {
         makeRoom();
     }
 
-    /** Sees to it that there is room for one more answer. Any thread. */
+    /**
+     * Makes room for another response, by closing stalled connections while the unsent bytes exceed the limit. Any
+     * thread may call this.
+     */
     void makeRoom() {
         long all = visits.keySet().stream().mapToLong(ConnectionLimit::unsent).sum();
         if (all <= MOST_UNSENT) {
@@ -161,7 +171,7 @@ class ConnectionLimit {
         }
     }
 
-    /** What was answered there and has not been taken yet, in bytes. */
+    /** Returns how many bytes of responses are waiting to be sent on the connection. */
     static long unsent(HttpConnection connection) {
         return unsent(channel(connection));
     }
@@ -171,14 +181,17 @@ class ConnectionLimit {
         return waiting == null ? 0 : waiting.totalPendingWriteBytes();
     }
 
-    /** Vert.x' own way to close waits until all is sent, which a reader who stopped never lets happen. */
+    /**
+     * Closes the channel directly. Vert.x's own close waits until all data is sent, which never happens with a stalled
+     * client.
+     */
     private static void hangUp(HttpConnection connection) {
         hangUp(channel(connection));
     }
 
     static void hangUp(Channel channel) {
         if (unsent(channel) > 0) {
-            // Else the kernel goes on offering him what it has, for minutes.
+            // Discard the unsent data, or the kernel would keep offering it to the client for minutes.
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
         }
         var _ = channel.close();

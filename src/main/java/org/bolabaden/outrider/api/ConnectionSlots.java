@@ -8,19 +8,19 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Who has a place among the connections: so many in all, and so many from one address. Whoever comes when they are taken gets
- * one all the same, and the one goes that has been there longest without having shown who he is. To keep all places for
- * himself, and the operator or a peer of the same address out, is nobody able by holding them.
+ * Limits connections, in total and per address. A new connection is admitted even at the limit, and the oldest
+ * unauthenticated one is evicted. So a client cannot lock out the operator, or a peer at the same address, by holding
+ * all slots.
  *
- * <p>Who goes is of the newcomer's address when that has too many, else of the site that has most: one that is noisy takes
- * nothing from the others. Pure: it is told who comes and who goes.
+ * <p>The evicted connection is from the newcomer's address if that address is over its limit, and else from the site
+ * with the most connections, so a noisy site takes nothing from the others. This class does no I/O.
  *
- * @param <C> a connection
+ * @param <C> the type of a connection
  */
 final class ConnectionSlots<C> {
     private final int most;
     private final int mostOfOne;
-    // In the order in which they came.
+    // The unauthenticated connections, in their order of arrival.
     private final Map<C, Origin> unproven = new LinkedHashMap<>();
     private final Map<C, Origin> proven = new HashMap<>();
 
@@ -32,36 +32,36 @@ final class ConnectionSlots<C> {
     }
 
     /**
-     * One more comes.
+     * Admits a new connection.
      *
-     * @return who has to go; himself, when all others have shown who they are
+     * @return the connection to evict, which is the new one if all others are authenticated
      */
     synchronized Optional<C> enter(String address, C newcomer) {
         Origin origin = new Origin(address, FailedTokenLimit.site(address));
         unproven.put(newcomer, origin);
-        Optional<C> outdone = Optional.empty();
+        Optional<C> evicted = Optional.empty();
         if (all().filter(one -> one.address().equals(address)).count() > mostOfOne) {
-            outdone = longest(one -> one.address().equals(address));
+            evicted = oldest(one -> one.address().equals(address));
         } else if (all().count() > most) {
             String noisy = noisiest();
-            outdone = longest(one -> one.site().equals(noisy));
+            evicted = oldest(one -> one.site().equals(noisy));
         }
-        outdone.ifPresent(unproven::remove);
-        return outdone;
+        evicted.ifPresent(unproven::remove);
+        return evicted;
     }
 
     private Stream<Origin> all() {
         return Stream.concat(unproven.values().stream(), proven.values().stream());
     }
 
-    private Optional<C> longest(Predicate<Origin> from) {
+    private Optional<C> oldest(Predicate<Origin> from) {
         return unproven.entrySet().stream()
                 .filter(entry -> from.test(entry.getValue()))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }
 
-    /** Of several that have as many, the one that came first. */
+    /** Returns the site with the most unauthenticated connections. In a tie, the one that came first is chosen. */
     private String noisiest() {
         Map<String, Integer> counts = new LinkedHashMap<>();
         unproven.values().forEach(one -> counts.merge(one.site(), 1, Integer::sum));
@@ -76,7 +76,7 @@ final class ConnectionSlots<C> {
         return noisiest;
     }
 
-    /** One has shown who he is, and stays for as long as he likes. */
+    /** Marks a connection as authenticated, so that it is never evicted. */
     synchronized void prove(C connection) {
         Origin origin = unproven.remove(connection);
         if (origin != null) {
@@ -84,7 +84,7 @@ final class ConnectionSlots<C> {
         }
     }
 
-    /** One is gone. */
+    /** Forgets a connection that has closed. */
     synchronized void leave(C connection) {
         unproven.remove(connection);
         proven.remove(connection);

@@ -11,7 +11,10 @@ import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.SslChannelProvider;
 import java.util.function.BiConsumer;
 
-/** Vert.x' own server, which tells of a connection only after its TLS handshake: this one has it admitted before. */
+/**
+ * Vert.x's HTTP server, extended to count a connection before its TLS handshake. Vert.x itself reports a connection
+ * only afterwards.
+ */
 final class CountingServer extends HttpServerImpl {
     private final AcceptedConnections arrivals = new AcceptedConnections();
 

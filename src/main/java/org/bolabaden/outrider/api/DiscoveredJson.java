@@ -17,23 +17,27 @@ import org.bolabaden.outrider.registry.RouteGuard;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.stages.Stages;
 
-/** What containers' labels give to the nodes' Traefiks, as JSON: public surface, changed on purpose only. */
+/**
+ * The routes that container labels give to the nodes' Traefik instances, as JSON. This is public API: change it only on
+ * purpose.
+ */
 @RegisterForReflection
 public final class DiscoveredJson {
     private DiscoveredJson() {}
 
     /**
-     * All of it.
+     * The whole state of discovery on this node.
      *
-     * @param fault why this node's Traefik cannot be asked now; what it had last is served on
-     * @param routes what all nodes serve
-     * @param atHome what this node's Traefik has and the others do not serve
-     * @param applications this node's own, of those that all nodes serve
-     * @param written the http services of services.yaml, beside what labels say of them
-     * @param advice what will go wrong beside other nodes as this node's Traefik is set, and what to set
-     * @param hops this node's way to each entry point of the other nodes
+     * @param fault why this node's Traefik cannot be queried now; its last known routes are still served
+     * @param routes the routes that all nodes serve
+     * @param atHome the routers of this node's Traefik that other nodes do not serve
+     * @param applications this node's applications among those that all nodes serve
+     * @param written the http services of services.yaml, with what labels say about the same hosts
+     * @param advice settings of this node's Traefik that will cause trouble with other nodes, and what to set instead
+     * @param hops how this node reaches each entry point of the other nodes
      * @param unserved the routes of other nodes that this node refuses
-     * @param passed the names of TCP routers and of hosts with client certificates, which nodes pass through unopened
+     * @param passed the names of TCP routers and of hosts with client certificates, which nodes pass through without
+     *     ending TLS
      */
     public record Discovered(
             boolean on,
@@ -48,13 +52,13 @@ public final class DiscoveredJson {
             List<Passed> passed) {}
 
     /**
-     * A name that is passed through.
+     * A host name whose connections are passed through without ending TLS.
      *
-     * @param port of the entry point; 443 stands for the one for HTTPS visitors
+     * @param port the entry point's port; 443 stands for the HTTPS entry point
      * @param kind {@code tcp} or {@code client_certificate}
-     * @param nodes that have it, this node's first choice first
-     * @param servedBy the node that gets this node's connections for it; absent: none does
-     * @param reason why none does, with the remedy; else empty
+     * @param nodes the nodes that serve the name, this node's first choice first
+     * @param servedBy the node that gets this node's connections for the name; absent if none does
+     * @param reason why no node gets them, with the remedy; otherwise ""
      */
     public record Passed(
             String host,
@@ -69,49 +73,51 @@ public final class DiscoveredJson {
      * How this node passes requests on to one entry point of another node.
      *
      * @param scheme {@code https} or {@code http}
-     * @param way {@code proxy}: with the visitor's address; {@code headers}: with this node's
+     * @param way {@code proxy}: with the client's address; {@code headers}: with this node's
      * @param reason why it is not {@code proxy}, with the remedy; else empty
-     * @param detour the node by way of which the requests go, where this node has no direct link
+     * @param detour the node through which the requests go, if this node has no direct link
      */
     public record Hop(String node, String scheme, String way, String reason, Optional<String> detour) {}
 
     /**
      * A route of another node that this node refuses, because the hop would not be safe for it.
      *
-     * @param node that has it
+     * @param node the node that has the route
      * @param reason the cause and its remedies
      */
     public record Refused(String host, String rule, String scheme, String node, String reason) {}
 
     /**
-     * What this node's Traefik leads requests to.
+     * An application to which this node's Traefik sends requests.
      *
-     * @param name of its service in Traefik
-     * @param routers that lead to it
-     * @param services that visitors reach it by
+     * @param name the name of its service in Traefik
+     * @param routers the routers that lead to it
+     * @param services Outrider's services through which clients reach it
      */
     public record Application(String name, List<String> routers, List<String> services) {}
 
     /**
      * A service of services.yaml.
      *
-     * @param nodes where it runs by that file
+     * @param nodes the nodes on which it runs according to that file
      * @param labelled the nodes that have its host name from labels
      */
     public record Written(String service, List<String> nodes, List<String> labelled) {}
 
     /**
-     * What all nodes serve, because some have it.
+     * A route that all nodes serve because the labels on some nodes define it.
      *
      * @param service its name in status and events
-     * @param router its name in their Traefiks
-     * @param rule which requests it takes
-     * @param login whether visitors may meet a login first
-     * @param guard {@code login} if they do, {@code other} for a plugin or anything else that may be one; absent: neither
-     * @param since when the first of them had it
-     * @param nodes that have it
-     * @param apart nodes that have another application under the same rule, and get none of its requests
-     * @param copies {@code pool} or {@code one-at-a-time}, where labels say so; with the latter the nodes are in the order of their turns
+     * @param router its router's name in the Traefik of those nodes
+     * @param rule the rule that selects its requests
+     * @param login whether clients may meet a login first
+     * @param guard {@code login} for a login, {@code other} for a plugin or anything else that may be one; absent for
+     *     neither
+     * @param since when the route first appeared on a node
+     * @param nodes the nodes that have the route
+     * @param apart nodes that run another application under the same rule, and get none of its requests
+     * @param copies {@code pool} or {@code one-at-a-time}, if labels say so; with the latter, the nodes are in the
+     *     order in which they take over
      */
     public record Route(
             String service,
@@ -125,9 +131,9 @@ public final class DiscoveredJson {
             Optional<String> copies) {}
 
     /**
-     * A router of this node that the others do not serve.
+     * A router of this node that the other nodes do not serve.
      *
-     * @param reason why
+     * @param reason why it is not shared
      */
     public record Home(String router, String rule, String reason) {}
 
@@ -200,7 +206,7 @@ public final class DiscoveredJson {
         return nodes.stream().map(NodeName::value).toList();
     }
 
-    /** How a service was discovered; empty: it is written down. */
+    /** Returns the route of a discovered service, or empty for a service of services.yaml. */
     static Optional<Route> route(Service service) {
         return service.route()
                 .map(route -> new Route(

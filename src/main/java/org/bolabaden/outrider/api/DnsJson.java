@@ -10,13 +10,13 @@ import org.bolabaden.outrider.dns.DnsStatus;
 import org.bolabaden.outrider.dns.SetPlan;
 import org.bolabaden.outrider.dns.ZoneRecord;
 
-/** This node's public records as JSON: public surface, changed on purpose only. */
+/** This node's public DNS records as JSON. This is public API: change it only on purpose. */
 @RegisterForReflection
 public final class DnsJson {
     private DnsJson() {}
 
     /**
-     * The records at a glance.
+     * A summary of the state of this node's DNS records.
      *
      * @param status {@code ok}, {@code starting}, {@code failing} or {@code degraded}
      * @param reason what is wrong; absent: nothing
@@ -24,15 +24,15 @@ public final class DnsJson {
     public record Summary(String status, Optional<String> reason) {}
 
     /**
-     * This node's public records.
+     * This node's public DNS records.
      *
      * @param status {@code ok}, {@code starting}, {@code failing} or {@code degraded}
-     * @param provider where the zone lives
+     * @param provider the host of the zone
      * @param records the sets of records that this node has a part in
      * @param looked when the zone was last read; absent: not yet
      * @param lastChange the last change of the zone by this node since its start
-     * @param error why the zone cannot be kept
-     * @param edge why our own proxies are held for dead
+     * @param error why the zone cannot be read or updated
+     * @param edge why this node's own proxies are considered dead
      */
     public record Dns(
             String status,
@@ -44,13 +44,14 @@ public final class DnsJson {
             Optional<String> edge) {}
 
     /**
-     * All records of a name and type.
+     * All DNS records of one name and type.
      *
-     * @param state of this node's: {@code published}, {@code withdrawn}, {@code last}, {@code waiting}, {@code changing}, {@code
-     *     refused} or {@code unknown}
-     * @param wanted the address that this node's shall have; absent: it shall have none, or nobody knows
-     * @param next what is done next
-     * @param observed what the zone had
+     * @param state the state of this node's record: {@code published}, {@code withdrawn}, {@code last},
+     *     {@code waiting}, {@code changing}, {@code refused} or {@code unknown}
+     * @param wanted the address that this node's record should have; absent if there should be no record, or the
+     *     address is unknown
+     * @param next the next changes
+     * @param observed the records that the zone had
      */
     public record RecordSet(
             String name,
@@ -62,9 +63,9 @@ public final class DnsJson {
             List<Observed> observed) {}
 
     /**
-     * One record.
+     * One DNS record in the zone.
      *
-     * @param node whose it is, by its mark; absent: it has none
+     * @param node the record's owner according to its mark; absent if it has no mark
      * @param leaving whether it is about to be removed
      */
     public record Observed(String address, Optional<String> node, boolean leaving, int ttl, boolean proxied) {}
@@ -77,7 +78,7 @@ public final class DnsJson {
         return new Summary(status.word(), status.complaint());
     }
 
-    /** How the records stand. */
+    /** Converts the state of this node's DNS records to JSON. */
     public static Dns dns(DnsStatus status) {
         return new Dns(
                 status.word(),

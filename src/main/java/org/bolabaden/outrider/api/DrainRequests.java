@@ -10,7 +10,7 @@ import org.bolabaden.outrider.drain.DrainRequest;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.registry.yaml.DurationText;
 
-/** Reads what a drain shall be like from a request's body. */
+/** Parses the options of a drain from a request's body. */
 final class DrainRequests {
     private static final String EXPECTED =
             "expected {\"reason\": \"…\", \"for\": \"30m\", \"force\": true, \"move_primary\": true}, all optional";
@@ -20,10 +20,10 @@ final class DrainRequests {
     private DrainRequests() {}
 
     /**
-     * The wish.
+     * Parses a drain request.
      *
-     * @param body JSON; empty: nothing in particular
-     * @throws IllegalArgumentException when it is not such a request; the message says what is wrong
+     * @param body JSON; an empty body means the defaults
+     * @throws IllegalArgumentException when the body is invalid; the message says what is wrong
      */
     static DrainRequest read(String body) {
         JsonNode root = parse(body);

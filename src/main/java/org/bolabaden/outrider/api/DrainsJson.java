@@ -14,25 +14,25 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Drains as JSON, with what HAProxy still has open for them: public surface, changed on purpose only. */
+/** Drains as JSON, with their open sessions in HAProxy. This is public API: change it only on purpose. */
 @RegisterForReflection
 public final class DrainsJson {
     private DrainsJson() {}
 
     /**
-     * Something that takes no new sessions.
+     * A drain: a node, service or backend that takes no new sessions.
      *
      * @param target a node, a service, or {@code service/host:port}
      * @param kind {@code node}, {@code service} or {@code backend}
-     * @param reason what for; absent: nobody said
-     * @param until when it ends by itself; absent: it does not
-     * @param forced whether it holds although nobody else can serve
+     * @param reason the drain's purpose; absent if none was given
+     * @param until when the drain expires; absent if it does not
+     * @param forced whether it holds even if no other backend can serve
      * @param by the node on which it was made
-     * @param sessions what HAProxy still has open there; absent: it does not tell
-     * @param serving the backends of it that HAProxy gives new sessions all the same: nobody else can serve, or it was not
-     *     told yet; absent with the sessions
-     * @param peers how it stands on the other nodes, where there are any
-     * @param warnings why moving a primary for it may have lost writes; in the answer to that request alone
+     * @param sessions the sessions that HAProxy still has open to the target; absent if HAProxy does not say
+     * @param serving the target's backends that still get new sessions, because no other can serve or HAProxy was not
+     *     updated yet; absent if the sessions are
+     * @param peers the drain's state on the other nodes, if there are any
+     * @param warnings why moving a primary for the drain may have lost writes; only in the response to that request
      */
     public record Drain(
             String target,
@@ -64,23 +64,23 @@ public final class DrainsJson {
     }
 
     /**
-     * A drain on another node, as that one said last.
+     * The state of a drain on another node, as that node last reported it.
      *
-     * @param node which
+     * @param node the other node
      * @param up whether its sidecar answers
      * @param inForce whether it knows of the drain
-     * @param sessions what its HAProxy still has open; absent: it does not tell
-     * @param serving whether its HAProxy still gives it new ones
+     * @param sessions the sessions that its HAProxy still has open; absent if it does not say
+     * @param serving whether its HAProxy still gives the target new sessions
      */
     public record DrainThere(String node, boolean up, boolean inForce, Optional<Long> sessions, boolean serving) {}
 
     /**
-     * How something shall be drained; all of it may be left out.
+     * The options of a drain, all of which may be left out.
      *
-     * @param reason what for: one line of at most 200 characters
-     * @param time how long, {@code 1s} to {@code 365d}, such as {@code 30m}; absent: for good
-     * @param force drain it though it has the last healthy backend of a service, or a primary
-     * @param movePrimary have another primary elected before, where it has one that sentinels follow
+     * @param reason the drain's purpose: one line of at most 200 characters
+     * @param time how long it lasts, {@code 1s} to {@code 365d}, such as {@code 30m}; absent for no limit
+     * @param force drain even the last healthy backend of a service, or a primary
+     * @param movePrimary have the Sentinels elect another primary first, if the target has one that they monitor
      */
     @Schema(name = "DrainRequest")
     public record DrainRequest(
@@ -93,7 +93,7 @@ public final class DrainsJson {
         return drains(stages, stages.drains().inForce().isEmpty() ? Map.of() : stages.busy());
     }
 
-    /** Without what HAProxy knows, which costs a question. */
+    /** Returns the drains without their session counts, which would cost a query to HAProxy. */
     static List<Drain> withoutSessions(Stages stages) {
         return drains(stages, Map.of());
     }

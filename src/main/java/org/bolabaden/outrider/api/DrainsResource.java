@@ -36,7 +36,9 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** What is drained, and draining it. A target may have a slash in it, written as it is or percent-encoded. */
+/**
+ * The API routes that list, start and end drains. A target may contain a slash, either literally or percent-encoded.
+ */
 @Path("/api/v1/drains")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Drains Resource")
@@ -54,7 +56,7 @@ public class DrainsResource {
         this.guard = guard;
     }
 
-    /** All that is drained, with the sessions that are left. */
+    /** Lists all drains with their remaining sessions. */
     @GET
     @Blocking
     @Operation(summary = "What is drained, and how many sessions are left")
@@ -62,7 +64,7 @@ public class DrainsResource {
         return DrainsJson.drains(stages);
     }
 
-    /** Drains it, or changes how it is drained: the reason, the end and force are those of the last request. */
+    /** Drains the target, or updates its drain: the reason, the end and force are those of the last request. */
     @PUT
     @Path("/{target: .+}")
     @Consumes(MediaType.WILDCARD)
@@ -87,18 +89,18 @@ public class DrainsResource {
             @Parameter(description = KIND) @QueryParam("kind") @Nullable String kind,
             @Nullable String body) {
         guard.require(request);
-        DrainRequest wish = wish(Optional.ofNullable(body).orElse(""));
+        DrainRequest options = parseRequest(Optional.ofNullable(body).orElse(""));
         DrainTarget found = find(target, kind, Drains.NONE);
         try {
             List<String> warnings = new ArrayList<>();
-            return DrainsJson.drain(operator.drain(found, wish, warnings::add), stages, stages.busy())
+            return DrainsJson.drain(operator.drain(found, options, warnings::add), stages, stages.busy())
                     .warning(warnings);
         } catch (DrainRefusedException refused) {
             throw new ClientErrorException(refused.getMessage(), Response.Status.CONFLICT, refused);
         }
     }
 
-    /** Gives it sessions again. */
+    /** Ends the target's drain, so that it gets new sessions again. */
     @DELETE
     @Path("/{target: .+}")
     @Blocking
@@ -114,11 +116,11 @@ public class DrainsResource {
         DrainTarget found = find(target, kind, drains);
         if (!operator.undrain(found)) {
             throw new NotFoundException(
-                    found.kind().word() + " " + found + " is not drained; drained: " + told(drains));
+                    found.kind().word() + " " + found + " is not drained; drained: " + names(drains));
         }
     }
 
-    private static DrainRequest wish(String body) {
+    private static DrainRequest parseRequest(String body) {
         try {
             return DrainRequests.read(body);
         } catch (IllegalArgumentException wrong) {
@@ -144,7 +146,7 @@ public class DrainsResource {
                         () -> new BadRequestException("kind is '" + word + "', expected node, service or backend"));
     }
 
-    private static String told(Drains drains) {
+    private static String names(Drains drains) {
         List<String> names =
                 drains.all().stream().map(drain -> drain.target().toString()).toList();
         return names.isEmpty() ? "nothing" : String.join(", ", names);

@@ -12,13 +12,13 @@ import org.bolabaden.outrider.drain.DrainTarget;
 import org.bolabaden.outrider.drain.Drains;
 
 /**
- * Drains that were in force when this release was first started. The one before it told the HAProxys in front {@code drain},
- * which nothing but {@code ready} ends; so they are told that for a minute once such a drain is over. A file in the state
- * directory says that there is none left. Confined to the event loop.
+ * Tracks the drains that were in force when this release first started. The previous release sent {@code drain} to
+ * HAProxy's agent checks, which only {@code ready} ends. So {@code ready} is sent for a minute after such a drain is
+ * over. A file in the state directory records that no such drain is left. Use this class only on the event loop.
  */
 final class EarlierDrains {
     private static final String FILE = "agent-check-by-weight";
-    // An agent-check asks every two seconds by default.
+    // A minute is long enough to reach every HAProxy, since an agent check runs every two seconds by default.
     private static final Duration LONG_ENOUGH = Duration.ofMinutes(1);
 
     private final Path done;
@@ -30,7 +30,10 @@ final class EarlierDrains {
         this.left = left;
     }
 
-    /** Those among the drains that are in force at the start. */
+    /**
+     * Starts to track the drains that are in force at the start, unless the state directory says that none is from an
+     * earlier release.
+     */
     static EarlierDrains at(Path stateDirectory, Drains inForce) {
         Path done = stateDirectory.resolve(FILE);
         EarlierDrains earlier = new EarlierDrains(done, Files.exists(done) ? Drains.NONE : inForce);
@@ -38,7 +41,7 @@ final class EarlierDrains {
         return earlier;
     }
 
-    /** Those that are over, but not for long. */
+    /** Returns the tracked drains that ended within the last minute. */
     Drains over(Drains inForce, Instant now) {
         if (left.isEmpty()) {
             return Drains.NONE;
@@ -65,7 +68,7 @@ final class EarlierDrains {
             try {
                 Files.createFile(done);
             } catch (IOException later) {
-                // Then the next start looks again.
+                // Without the file, the next start simply tracks its drains again.
             }
         }
     }

@@ -10,7 +10,9 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
-/** Every error leaves as problem JSON (RFC 9457); what went wrong inside is logged, not told. */
+/**
+ * Turns every error into problem JSON (RFC 9457). The details of an internal error are logged, not sent to the client.
+ */
 class ErrorResponses {
     private static final Logger LOG = Logger.getLogger(ErrorResponses.class);
     static final String MEDIA_TYPE = "application/problem+json";
@@ -18,7 +20,7 @@ class ErrorResponses {
     @ServerExceptionMapper
     Response refused(WebApplicationException refused) {
         Response problem = problem(refused.getResponse().getStatus(), Optional.ofNullable(refused.getMessage()));
-        // What is wanted, as HTTP has it say; a nonce for peers too.
+        // Keep the WWW-Authenticate header, which says what credentials are required and carries the nonce for peers.
         List<Object> wanted = refused.getResponse().getHeaders().get(HttpHeaders.WWW_AUTHENTICATE);
         if (wanted != null) {
             problem.getHeaders().put(HttpHeaders.WWW_AUTHENTICATE, wanted);
@@ -26,7 +28,10 @@ class ErrorResponses {
         return problem;
     }
 
-    /** Later, and meanwhile no thread waits: who guesses on has an answer a second on each connection. */
+    /**
+     * Delays the refusal without blocking a thread, so that a client that keeps guessing tokens gets one answer a
+     * second on each connection.
+     */
     @ServerExceptionMapper
     Uni<Response> guessed(TooManyWrongTokensException guessed) {
         Uni<Response> answer = Uni.createFrom().item(refused(guessed));
@@ -39,7 +44,7 @@ class ErrorResponses {
         return problem(500, Optional.empty());
     }
 
-    /** The same for who answers without REST. */
+    /** Returns problem JSON for code that responds outside the REST layer. */
     static String json(int status, String detail) {
         return JsonNodeFactory.instance
                 .objectNode()
@@ -52,7 +57,7 @@ class ErrorResponses {
 
     private static String title(int status) {
         return switch (status) {
-            // Not in that list.
+            // Response.Status has no constant for 421.
             case 421 -> "Misdirected Request";
             default ->
                 Optional.ofNullable(Response.Status.fromStatusCode(status))

@@ -5,8 +5,8 @@ import jakarta.ws.rs.ServiceUnavailableException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Who follows the events: so many at once and no more, since each is a connection that never ends. Over the socket of this
- * node's commands as many again, so that nobody else takes their place.
+ * Limits the number of event streams, since each is a connection that never ends. Commands on the UNIX socket have a
+ * separate limit of the same size, so that other clients cannot crowd them out.
  */
 @ApplicationScoped
 class EventStreamLimit {
@@ -16,11 +16,11 @@ class EventStreamLimit {
     private final AtomicInteger commands = new AtomicInteger();
 
     /**
-     * One more.
+     * Admits one more event stream.
      *
-     * @param operator whether he comes over that socket
-     * @return to be run once, when he goes
-     * @throws ServiceUnavailableException when there are too many
+     * @param operator whether the client is connected over the command socket
+     * @return an action to run once when the client disconnects
+     * @throws ServiceUnavailableException when there are too many streams
      */
     Runnable enter(boolean operator) {
         AtomicInteger present = operator ? commands : anybody;

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.RestStreamElementType;
 
-/** The recent events, or all that come from now on as server-sent events. */
+/** The API route for events: a list of the recent ones, or a stream of new ones as server-sent events. */
 @Path("/api/v1/events")
 @Tag(name = "Events Resource")
 public class EventsResource {
@@ -41,9 +41,12 @@ public class EventsResource {
         return stages.history().events(limit).stream().collect(Collectors.joining(",\n", "[", "]"));
     }
 
-    /** Every event from now on. The stream of a reader who is a thousand behind ends: the log has them. */
+    /**
+     * Streams every event from now on. The stream ends if its client falls a thousand events behind; the log still has
+     * them.
+     */
     @GET
-    // Who does not say what he wants gets the list, which ends.
+    // The lower quality value gives the finite list to a client that does not ask for a stream.
     @Produces(MediaType.SERVER_SENT_EVENTS + ";qs=0.5")
     @RestStreamElementType(MediaType.TEXT_PLAIN)
     public Multi<String> follow(@Context HttpServerRequest request) {
@@ -53,7 +56,8 @@ public class EventsResource {
                 .<RecordedEvent>emitter(
                         emitter -> emitter.onTermination(stages.events().follow(emitter::emit)),
                         BackPressureStrategy.IGNORE)
-                // A reader asks for the next event when the last one is written, and events come in bursts.
+                // Events are buffered, because they come in bursts and a client requests the next only after the last
+                // was written.
                 .onOverflow()
                 .buffer(EventLog.REMEMBERED)
                 .map(json::line)

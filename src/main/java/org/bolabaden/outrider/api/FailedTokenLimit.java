@@ -10,11 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Who presented wrong tokens, and how often: sixty at once, and one more every second. Whoever is beyond that is told so, and
- * late; a sidecar with the wrong token of its peers asks every other second and never gets there.
+ * Limits wrong tokens per address: sixty at once, and one more every second. A client beyond that gets a delayed
+ * refusal that says so. A sidecar with the wrong peer token polls every two seconds, and never reaches the limit.
  *
- * <p>Remembers the last {@value #MOST} addresses and no more; those of IPv6 by their first 64 bits, which are one site's.
- * Pure: the time comes in.
+ * <p>Only the last {@value #MOST} addresses are remembered. IPv6 addresses are grouped by their first 64 bits, which
+ * identify a site. The caller supplies the time.
  */
 final class FailedTokenLimit {
     static final int AT_ONCE = 60;
@@ -23,19 +23,20 @@ final class FailedTokenLimit {
     private static final Duration WHOLE = REFILL.multipliedBy(AT_ONCE);
     private static final int SITE = 8;
 
-    // From address to when its bucket will be full again; the one that was longest left alone is forgotten first.
+    // Maps each address to the time at which its bucket is full again. The least recently used address is forgotten
+    // first.
     private final Map<String, Instant> fullAt = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Whether that address is beyond it. */
+    /** Returns whether the address has exceeded its limit of wrong tokens. */
     synchronized boolean isExhausted(String address, Instant now) {
         Instant full = fullAt.get(site(address));
         return full != null && full.isAfter(now.plus(WHOLE).minus(REFILL));
     }
 
     /**
-     * It presented a wrong one.
+     * Counts a wrong token from an address.
      *
-     * @return whether that was the one with which it got there
+     * @return whether this token made the address reach the limit
      */
     synchronized boolean failed(String address, Instant now) {
         boolean before = isExhausted(address, now);
@@ -56,7 +57,7 @@ final class FailedTokenLimit {
         return fullAt.size();
     }
 
-    /** The site of an address: of IPv6 its first 64 bits. */
+    /** Returns the site of an address: the address itself for IPv4, and its first 64 bits for IPv6. */
     static String site(String address) {
         try {
             InetAddress literal = InetAddress.ofLiteral(address);

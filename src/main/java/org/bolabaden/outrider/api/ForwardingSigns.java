@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * By what the head of a request shows that a program forwards it, and nobody on this machine typed it: headers that none but
- * forwarders send, the name that a visitor called the proxy by, and HTTP/1.0, which nginx speaks unless told otherwise. A
- * proxy that is silent and lets the visitor choose the name shows none of them: {@link ServiceAccounts} has those. Pure.
+ * Detects from a request's headers that a proxy forwarded it. The signs are headers that only proxies send, a
+ * {@code Host} by which a client called the proxy, and HTTP/1.0, which nginx uses by default. A proxy that adds no
+ * header and lets the client choose the host shows none of them; {@link ServiceAccounts} catches those.
  */
 final class ForwardingSigns {
     private static final Set<String> HEADERS = Set.of(
@@ -55,15 +55,18 @@ final class ForwardingSigns {
     private ForwardingSigns() {}
 
     /**
-     * The first one, as the end of a sentence; empty: none.
+     * Returns the first sign of forwarding as the end of a sentence, or empty if there is none.
      *
-     * @param listen where watcher.yaml has the interface listen: by that name the command line calls it
+     * @param listen the value of {@code api.listen}, which commands send as the host
      */
     static Optional<String> of(HttpServerRequest request, Endpoint listen) {
         return in(request, listen, isOld(request));
     }
 
-    /** The same of a question after health: HAProxy's check is HTTP/1.0 without a name, and no visitor's. */
+    /**
+     * Returns the first sign that a health request was forwarded. HTTP/1.0 without a {@code Host} is no sign here,
+     * because HAProxy's own check looks like that.
+     */
     static Optional<String> ofMonitor(HttpServerRequest request, Endpoint listen) {
         return in(request, listen, isOld(request) && request.getHeader(HttpHeaders.HOST) != null);
     }
@@ -81,10 +84,10 @@ final class ForwardingSigns {
     }
 
     /**
-     * What {@code Host} is when somebody calls us from this machine, without anything between. The port is part of it: by another
-     * one he reached what forwards.
+     * Returns the {@code Host} values of a direct request from this machine. They include the port, because another
+     * port means that the client called a proxy.
      *
-     * @param address what he is connected to
+     * @param address the local address that the client is connected to
      */
     static Set<String> typed(String address, int port, String scheme, Endpoint listen) {
         String literal = address.indexOf(':') >= 0 ? "[" + address + "]" : address;

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Compresses what is {@link Gzipped}. Not the server's own compression, which looks for Brotli on its way and loads a
- * native library for that.
+ * Compresses the responses that are marked {@link Gzipped}. The server's own compression is not used, because it probes
+ * for Brotli and loads a native library to do so.
  */
 @Gzipped
 @Provider
@@ -34,11 +34,11 @@ public class GzipInterceptor implements WriterInterceptor {
         GZIPOutputStream out = new GZIPOutputStream(context.getOutputStream());
         context.setOutputStream(out);
         context.proceed();
-        // What is below is the server's to close.
+        // Finish instead of close, because the server closes the underlying stream.
         out.finish();
     }
 
-    /** Whether gzip is among these; a weight of nothing refuses it. */
+    /** Returns whether an Accept-Encoding header allows gzip. A weight of {@code q=0} refuses it. */
     static boolean takesGzip(String accepted) {
         for (String one : accepted.toLowerCase(Locale.ROOT).split(",", -1)) {
             String[] parts = one.strip().split("\\s*;\\s*", 2);

@@ -6,8 +6,8 @@ import jakarta.enterprise.inject.Alternative;
 import jakarta.inject.Singleton;
 
 /**
- * Has each health check run where the request arrived. They read what is in memory, and whoever asks whether this process
- * lives must not wait for the workers behind those who read metrics, as he would with Quarkus' own factory.
+ * Runs each SmallRye health check on the thread where its request arrived. The checks read only memory. With Quarkus'
+ * own factory, a liveness probe would wait for a worker behind the readers of metrics.
  */
 @Alternative
 @Priority(1)

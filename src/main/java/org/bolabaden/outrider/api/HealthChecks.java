@@ -13,8 +13,9 @@ import org.eclipse.microprofile.health.Readiness;
 import org.eclipse.microprofile.health.Startup;
 
 /**
- * What orchestrators ask: live means that the probe loop and the threads that act on its verdicts run, ready that a registry is
- * loaded and HAProxy answers (when there is one to drive), started that the first registry was loaded.
+ * The health checks for orchestrators. Live means that the probe loop and the threads that act on its verdicts run.
+ * Ready means that a registry is loaded and that HAProxy answers, if there is one. Started means that the first
+ * registry was loaded.
  */
 @ApplicationScoped
 class HealthChecks {
@@ -63,7 +64,10 @@ class HealthChecks {
         };
     }
 
-    /** Says whether the node seems cut off; what runs goes on, so that this is no reason to take it out either. */
+    /**
+     * Reports whether the node seems cut off. The check always passes, because an isolated node keeps serving what it
+     * has.
+     */
     @Readiness
     HealthCheck network() {
         return () -> HealthCheckResponse.named("network")
@@ -75,7 +79,7 @@ class HealthChecks {
                 .build();
     }
 
-    /** Says how the files stand; what is not live is no reason to take the node out, since the last good ones serve. */
+    /** Reports the state of the rendered files. The check always passes, because the last good files keep serving. */
     @Readiness
     HealthCheck outputs() {
         return () -> {

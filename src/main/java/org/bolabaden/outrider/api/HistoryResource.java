@@ -23,7 +23,7 @@ import org.bolabaden.outrider.overview.Overview;
 import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** How it stands, and how it has been. */
+/** The API routes for the overall verdict, past incidents and uptime. */
 @Path("/api/v1")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "History Resource")
@@ -32,7 +32,7 @@ public class HistoryResource {
 
     private final Stages stages;
 
-    /** By name. */
+    /** The uptimes of services and of nodes, by name. */
     @RegisterForReflection
     public record Uptimes(Map<String, Uptime> services, Map<String, Uptime> nodes) {}
 
@@ -40,7 +40,7 @@ public class HistoryResource {
         this.stages = stages;
     }
 
-    /** One sentence on how it stands, and its causes. */
+    /** Returns the overall verdict in one sentence, and its causes. */
     @GET
     @Path("/overview")
     public OverviewJson overview() {
@@ -48,9 +48,9 @@ public class HistoryResource {
     }
 
     /**
-     * Those that go on, then those that ended last.
+     * Lists the ongoing incidents, then the most recently ended ones.
      *
-     * @param about a service or a node; absent: all
+     * @param about a service or a node; absent for all
      */
     @GET
     @Path("/incidents")
@@ -63,9 +63,9 @@ public class HistoryResource {
     }
 
     /**
-     * Of a day, a month and a year.
+     * Returns the uptime over a day, a month and a year.
      *
-     * @param about a service or a node; absent: all
+     * @param about a service or a node; absent for all
      */
     @GET
     @Path("/uptime")
@@ -86,7 +86,10 @@ public class HistoryResource {
         return found;
     }
 
-    /** What has left the registry is known by its incidents. */
+    /**
+     * Resolves a service or node to its full name. One that has left the registry is still accepted if it has
+     * incidents.
+     */
     private String fullName(String written) {
         return switch (new TargetParser(stages.services(), Optional.empty()).find(written)) {
             case TargetParser.Found found ->

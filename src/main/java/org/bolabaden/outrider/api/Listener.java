@@ -24,12 +24,13 @@ import org.bolabaden.outrider.tls.PemFiles;
 import org.bolabaden.outrider.tls.ReloadingTlsFiles;
 
 /**
- * Where the HTTP interface is reached. Quarkus' own listener is left out (quarkus.http.virtual): it can neither bound who is
- * connected nor exchange the authorities of callers, so this one takes connections and hands their requests to it.
+ * The listener of the HTTP interface. Quarkus' own is turned off (quarkus.http.virtual), because it can neither limit
+ * connections nor replace the CAs for client certificates. This class accepts the connections and hands their requests
+ * to Quarkus.
  *
- * <p>Quarkus' listener also ends no request that comes byte by byte. Here client certificates are demanded after the
- * handshake, so that a caller without one is told why. Answers are written to memory, within a bound, so that slow
- * readers hold no worker, and health needs no worker at all.
+ * <p>Quarkus' listener also never ends a request that arrives byte by byte. Here, client certificates are required only
+ * after the handshake, so that a client without one is told why. Responses are written to memory, within a limit, so
+ * that slow clients hold no worker, and the health routes need no worker at all.
  */
 @ApplicationScoped
 public class Listener implements AutoCloseable {
@@ -50,14 +51,14 @@ public class Listener implements AutoCloseable {
         this.vertx = vertx;
         this.stages = stages;
         this.connections = connections;
-        // Room of their own: who fills the other one keeps no operator out.
+        // Commands have separate limits, so that clients that exhaust the others cannot lock out the operator.
         this.commands = new ConnectionLimit(vertx);
     }
 
     /**
-     * Begins to listen. Blocks until it does.
+     * Starts to listen, and blocks until it does.
      *
-     * @throws IOException in one line for the operator: the port is taken, a certificate cannot be used
+     * @throws IOException with one line for the operator, if the port is taken or a certificate is unusable
      */
     public void open() throws IOException {
         NodeSettings.Api api = stages.settings().api();
@@ -66,7 +67,7 @@ public class Listener implements AutoCloseable {
         } catch (PemFiles.UnreadableException unusable) {
             throw new IOException("api.tls: " + unusable.getMessage());
         }
-        // First, so that it is there when the port answers.
+        // Open the command socket first, so that it exists by the time the port answers.
         socket = stages.settings().commandSocket().flatMap(this::listen);
         HttpServer opened = new CountingServer(vertx, options(api.listen()))
                 .connectionHandler(connections::opened)
@@ -78,7 +79,7 @@ public class Listener implements AutoCloseable {
             String why = refused.getCause() == null
                     ? refused.getMessage()
                     : refused.getCause().getMessage();
-            // Without the cause, whose words alone would be told.
+            // The cause is not attached, because only the root cause's message would then be printed.
             throw new IOException("api.listen: cannot listen on " + api.listen() + ": " + why
                     + "; stop the program that uses it, or choose another address");
         }
@@ -88,7 +89,7 @@ public class Listener implements AutoCloseable {
                 vertx.setPeriodic(LOOK_MILLIS, tick -> vertx.executeBlocking(() -> look(followed, opened), false)));
     }
 
-    /** What keeps the socket from being there is told, and nothing else depends on it. */
+    /** Opens the command socket. A failure is reported as an event, and the rest of the sidecar carries on. */
     private Optional<CommandServer> listen(Path path) {
         CommandServer opened = new CommandServer(vertx, plain());
         opened.connectionHandler(commands::opened).requestHandler(VertxHttpRecorder.getRootHandler());
@@ -105,12 +106,14 @@ public class Listener implements AutoCloseable {
         return Optional.of(opened);
     }
 
-    /** Whether somebody may call it by that name; {@code Host}, with or without a port. */
+    /** Returns whether a {@code Host} header, with or without a port, is an accepted name of this sidecar. */
     boolean isCalled(String host) {
         return AllowedHosts.isOne(host, AllowedHosts.of(stages.settings(), stages.services()));
     }
 
-    /** Those among whom the caller's connection is. */
+    /**
+     * Returns the limits that apply to the request's connection: those for commands, or those for all other clients.
+     */
     ConnectionLimit connections(HttpServerRequest request) {
         return Callers.isOperator(request) ? commands : connections;
     }
@@ -118,7 +121,7 @@ public class Listener implements AutoCloseable {
     private Optional<ReloadingTlsFiles.Look> look(ReloadingTlsFiles followed, HttpServer opened) {
         ReloadingTlsFiles.Look look = followed.look();
         if (look instanceof ReloadingTlsFiles.Look.Renewed) {
-            // Of connections that are made from now on; nobody's is lost.
+            // The new certificate applies to new connections. Open ones are not interrupted.
             opened.updateSSLOptions(options(stages.settings().api().listen()).getSslOptions(), true)
                     .toCompletionStage()
                     .toCompletableFuture()
@@ -128,7 +131,7 @@ public class Listener implements AutoCloseable {
         return Optional.of(look);
     }
 
-    /** Who vouches for callers; empty: nobody has to. */
+    /** Returns the CAs that must have signed a client's certificate, or empty if clients need none. */
     Optional<X509ExtendedTrustManager> callers() {
         return files.flatMap(ReloadingTlsFiles::authorities);
     }
@@ -149,7 +152,8 @@ public class Listener implements AutoCloseable {
         files.ifPresent(followed -> {
             options.setSsl(true).setEnabledSecureTransportProtocols(Set.of("TLSv1.2", "TLSv1.3"));
             followed.credentials().ifPresent(own -> options.setKeyCertOptions(KeyCertOptions.wrap(own)));
-            // Asked for and not demanded: who has none is told so in words, and health is answered on this machine.
+            // A certificate is requested but not required, so that a client without one gets an explanation and local
+            // health probes work.
             followed.authorities()
                     .ifPresent(trust ->
                             options.setTrustOptions(TrustOptions.wrap(trust)).setClientAuth(ClientAuth.REQUEST));

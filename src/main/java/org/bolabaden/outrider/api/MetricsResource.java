@@ -30,7 +30,7 @@ public class MetricsResource {
         this.meters = meters;
     }
 
-    /** All series, in Prometheus' text format; a reader takes as long as he needs and costs one buffer. */
+    /** Returns all series in Prometheus' text format. A client may read as slowly as it likes, and costs one buffer. */
     @GET
     @Blocking
     @Produces(TextFormat.CONTENT_TYPE_004)

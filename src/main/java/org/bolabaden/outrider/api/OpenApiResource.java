@@ -12,10 +12,10 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** The interface's description of itself, which the build has made of the other resources. */
+/** Serves the OpenAPI description, which the build generates from the other resources. */
 @Path("/")
 public class OpenApiResource {
-    /** YAML, unless JSON is asked for. */
+    /** Returns the OpenAPI document as YAML, unless the client asks for JSON. */
     @GET
     @Path("openapi")
     @Operation(hidden = true)
@@ -25,7 +25,7 @@ public class OpenApiResource {
         return document(accepted.contains("application/json") || format.equalsIgnoreCase("json") ? "json" : "yaml");
     }
 
-    /** As its ending says. */
+    /** Returns the OpenAPI document in the format that the file extension names. */
     @GET
     @Path("openapi.{ending:json|yaml|yml}")
     @Operation(hidden = true)

@@ -10,10 +10,10 @@ import org.bolabaden.outrider.overview.Condition;
 import org.bolabaden.outrider.overview.Overview;
 
 /**
- * The verdict on top and its causes, as JSON: public surface, changed on purpose only.
+ * The overall verdict and its causes, as JSON. This is public API: change it only on purpose.
  *
  * @param causes the worst first
- * @param more how many are left out
+ * @param more how many causes are left out
  */
 @RegisterForReflection(
         targets = {
@@ -37,7 +37,7 @@ public record OverviewJson(Condition condition, String headline, List<Cause> cau
                 overview.causes().size() - shown.size());
     }
 
-    /** With those causes alone by which that service is down. */
+    /** Returns this overview with only the causes that take the given service down. */
     public OverviewJson takingDown(String service) {
         return new OverviewJson(
                 condition,

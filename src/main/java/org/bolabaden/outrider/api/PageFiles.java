@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The files of the status page, as they are on the class path; each is read once.
  *
- * <p>The page is needed when things are wrong, perhaps on a phone, with the rest of the network gone. So it has no
- * framework and no build step, is some 75 kB, and loads nothing from elsewhere. Events only tell it what to fetch
- * again, so that the API stays the one truth.
+ * <p>The page is needed during outages, perhaps on a phone, with the rest of the network gone. So it has no framework
+ * and no build step, is about 75 kB, and loads nothing from elsewhere. Events only tell it what to fetch again, so that
+ * the API stays the only source of truth.
  */
 @ApplicationScoped
 class PageFiles {
@@ -30,9 +30,9 @@ class PageFiles {
     private final Map<String, PageFile> read = new ConcurrentHashMap<>();
 
     /**
-     * One of them.
+     * One file of the status page.
      *
-     * @param tag changes with its content; weak, since it may be sent compressed
+     * @param tag the ETag, which changes with the content; it is weak because the file may be sent compressed
      */
     record PageFile(String type, EntityTag tag, String content) {
         static PageFile of(String type, String content) {
@@ -47,10 +47,10 @@ class PageFiles {
     }
 
     /**
-     * The file of that name.
+     * Returns a file of the status page by its name.
      *
-     * @param name letters, a full stop and one of the known endings; nothing else is looked for
-     * @return empty: there is none
+     * @param name letters, a dot and a known extension; any other name is not looked up
+     * @return empty if there is no such file
      */
     Optional<PageFile> of(String name) {
         return name.matches("[a-z]+\\.(?:html|css|js|svg)")
@@ -58,7 +58,7 @@ class PageFiles {
                 : Optional.empty();
     }
 
-    // Without an entry for what is not there: the names that can be asked for have no end.
+    // Returns null for a missing file, so that it is not cached: clients can ask for an unlimited number of names.
     private static @Nullable PageFile load(String name) {
         try (InputStream in = PageFiles.class.getResourceAsStream("/page/" + name)) {
             if (in == null) {

@@ -27,16 +27,16 @@ import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.stages.Stages;
 
-/** What the status page is drawn from, as JSON: as little as it needs, since it is fetched often. */
+/** The data from which the status page is drawn, as JSON. It is kept small, because the page fetches it often. */
 final class PageJson {
     private PageJson() {}
 
     /**
-     * All that is on the page at once.
+     * All data that the status page shows.
      *
      * @param now the sidecar's clock, which may differ from the reader's
      * @param nodes this one first, then in the registry's order
-     * @param services in the registry's order; those alone that were asked for
+     * @param services in the registry's order; only those that were asked for
      */
     record Page(
             String node,
@@ -53,12 +53,12 @@ final class PageJson {
             Map<String, Condition> nodeConditions) {}
 
     /**
-     * One service.
+     * One service on the status page.
      *
      * @param primary {@code offered}, {@code withheld} or {@code unknown}; absent: it has none
-     * @param panic why its verdicts are not believed
+     * @param panic why the service is in panic mode, which ignores its verdicts
      * @param muted why the events of its backends are muted
-     * @param url where a visitor finds it
+     * @param url where a client reaches it
      * @param hours with {@code uptime}: the last day, as in {@link Uptime}
      */
     record Row(
@@ -76,15 +76,17 @@ final class PageJson {
             Optional<Traffic> traffic) {}
 
     /**
-     * One backend; {@code status}, {@code state} and {@code weight} as in {@link ServiceJson.Backend}.
+     * One backend on the status page. {@code status}, {@code state} and {@code weight} are as in
+     * {@link ServiceJson.Backend}.
      *
-     * @param serving whether new sessions go to it now, as the proxy has it
-     * @param out why the proxy gives it none although the plan has it ready; absent: it does, or the plan does not
-     * @param fallback whether it serves only when no active one is left
+     * @param serving whether new sessions go to it now, according to the proxy
+     * @param out why the proxy gives it none although the plan has it ready; absent if the proxy does use it, or the
+     *     plan does not have it ready
+     * @param fallback whether it serves only when no active backend is left
      * @param since since when it has that status, in milliseconds since 1970
      * @param fault why its last check failed; absent: it passed, or there was none
-     * @param latency how long its last checks took in microseconds, the oldest first, -1 for one that failed; absent: not
-     *     asked for
+     * @param latency how long its last checks took in microseconds, the oldest first, -1 for one that failed; absent if
+     *     not requested
      * @param planned present while it is drained or in a maintenance window
      */
     record Cell(
@@ -102,10 +104,10 @@ final class PageJson {
             Optional<Boolean> planned) {}
 
     /**
-     * All that is on the page.
+     * Returns the data for the status page.
      *
-     * @param names of the services that are wanted; empty: all
-     * @param latency whether each backend comes with what its last checks took
+     * @param names the services to include; empty for all
+     * @param latency whether each backend comes with the durations of its last checks
      */
     static Page page(Stages stages, Set<String> names, boolean latency) {
         Map<BackendId, BackendHealth> health = stages.health().snapshot();
@@ -164,7 +166,10 @@ final class PageJson {
                     stages.history().traffic(service.name().value()));
         }
 
-        /** By plain HTTP where this node ends no TLS: whoever does redirects. */
+        /**
+         * Returns a link to the service. It uses plain HTTP if this node terminates no TLS; a proxy in front that does
+         * will redirect.
+         */
         private Optional<String> url(Service service) {
             if (service.route().isPresent()) {
                 return service.route().map(DiscoveredRoute::link);

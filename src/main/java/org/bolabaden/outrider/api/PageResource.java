@@ -16,7 +16,7 @@ import org.bolabaden.outrider.observe.Markup;
 import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** The status page: its files. */
+/** Serves the files of the status page. */
 @Path("/")
 @Gzipped
 public class PageResource {
@@ -32,17 +32,17 @@ public class PageResource {
     PageResource(PageFiles files, Stages stages) {
         this.stages = stages;
         this.files = files;
-        // In the document, so that the first paint waits for nothing else.
+        // The style is inlined in the document, so that the first paint waits for no other request.
         String style = named("style.css").content();
         String hash =
                 Base64.getEncoder().encodeToString(Sha256.digest().digest(style.getBytes(StandardCharsets.UTF_8)));
-        // Nothing from anywhere else, and of what is written into the document our own style alone.
+        // The policy allows nothing from other origins, and of inline content only this style.
         policy = "default-src 'none'; script-src 'self'; style-src 'sha256-" + hash + "'; img-src 'self';"
                 + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
         document = named("index.html").content().replace("<style></style>", "<style>" + style + "</style>");
     }
 
-    /** The page, with the verdict in it: the first paint has it, and so has who runs no script. */
+    /** Returns the page with the verdict already in it, for the first paint and for browsers without scripts. */
     @GET
     @Produces(MediaType.TEXT_HTML)
     @Operation(hidden = true)
@@ -59,7 +59,7 @@ public class PageResource {
         return file(PageFiles.PageFile.of(named("index.html").type(), document.replace(NO_VERDICT, verdict)), request);
     }
 
-    /** What belongs to it. */
+    /** Returns a script, style or image of the status page. */
     @GET
     @Path("page/{file}")
     @Operation(hidden = true)
@@ -76,7 +76,7 @@ public class PageResource {
         Response.ResponseBuilder answer =
                 unchanged != null ? unchanged : Response.ok(file.content()).type(file.type());
         return answer.tag(file.tag())
-                // The browser asks each time, and is answered in a line while nothing has changed.
+                // The browser revalidates each time, and gets a short 304 while nothing has changed.
                 .header("Cache-Control", "no-cache")
                 .header("Content-Security-Policy", policy)
                 .header("X-Content-Type-Options", "nosniff")

@@ -18,8 +18,9 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.stages.Stages;
 
 /**
- * Lets in whoever proves that he knows the token of {@code peers.token_file}, and proves it to him in return. Sidecars of
- * earlier releases present the token itself; from where is remembered, for they want it themselves when they are asked.
+ * Admits a peer that proves that it knows the token of {@code peers.token_file}, and proves the same to the peer in
+ * return. Sidecars of earlier releases present the token itself. Their addresses are remembered, because they also
+ * expect the token when this node polls them.
  */
 @ApplicationScoped
 class PeerAuthentication {
@@ -44,18 +45,19 @@ class PeerAuthentication {
     }
 
     /**
-     * Who was let in.
+     * A peer that was admitted.
      *
-     * @param nonce for his next question; empty: no token is configured
-     * @param asked what he proved his knowledge with; empty: he presented the token itself, or did not have to
+     * @param nonce the nonce for the peer's next request; empty if no token is configured
+     * @param asked the request by which the peer proved that it knows the token; empty if it presented the token itself
+     *     or needed none
      */
     record Visitor(Optional<String> nonce, Optional<Proven> asked) {
         private static final Visitor ANYBODY = new Visitor(Optional.empty(), Optional.empty());
 
         /**
-         * Returns when this node is the one that he means: else somebody may have sent his question on to us.
+         * Checks that the peer's request is addressed to this node. Otherwise an attacker may have relayed it here.
          *
-         * @throws ForbiddenException when it is another one
+         * @throws ForbiddenException when it is addressed to another node
          */
         void requireMeans(NodeName self) {
             asked.map(proven -> new NodeName(proven.question().node()))
@@ -66,7 +68,10 @@ class PeerAuthentication {
                     });
         }
 
-        /** What shows him that the answer is ours, in {@link AnswerProof#HEADER}. */
+        /**
+         * Returns the value of {@link AnswerProof#HEADER}, which proves to the peer that the response comes from this
+         * sidecar.
+         */
         Optional<String> proof(int status, String tag, String body) {
             byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
             return nonce.map(next -> new AnswerProof(
@@ -75,13 +80,14 @@ class PeerAuthentication {
         }
     }
 
-    /** A question whose asker knows the token of that key. */
+    /** A peer's request that proved knowledge of the token behind this key. */
     record Proven(Question question, PeerKey key) {}
 
     /**
-     * Returns when the request comes from a peer, as far as the settings let anybody tell. On a worker.
+     * Admits the request if it comes from a peer, as far as the settings allow that to be checked. Call it on a worker
+     * thread.
      *
-     * @throws NotAuthorizedException when it does not show that its sender knows the token, where one is configured
+     * @throws NotAuthorizedException when a token is configured and the request does not show that its sender knows it
      */
     Visitor admit(HttpServerRequest request) {
         if (Callers.isOperator(request)) {
@@ -95,9 +101,10 @@ class PeerAuthentication {
     }
 
     /**
-     * Returns when the request is proven with that key, and means this node. The token itself and the command socket do not count.
+     * Admits the request only if it is proven with the given key and addressed to this node. The plain token and the
+     * command socket do not count.
      *
-     * @throws NotAuthorizedException when it is not; the answer hands out a nonce
+     * @throws NotAuthorizedException when it is not proven; the response carries a nonce
      */
     Proven admitProof(HttpServerRequest request, PeerKey key) {
         Question.Signed signed = Question.read(request.getHeader("Authorization"))
@@ -144,7 +151,7 @@ class PeerAuthentication {
         } catch (NotAuthorizedException without) {
             throw unknown();
         }
-        // An operator who tries the token by hand is no sidecar that wants it.
+        // Only sidecars are remembered as needing the plain token, not an operator who tries it by hand.
         if ("outrider".equals(request.getHeader("User-Agent"))) {
             token.callers()
                     .called(

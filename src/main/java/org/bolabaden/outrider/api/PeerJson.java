@@ -10,25 +10,26 @@ import org.bolabaden.outrider.peers.NodeReport;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.stages.Stages;
 
-/** The sidecars of the other nodes as JSON: public surface, changed on purpose only. */
+/** The sidecars of the other nodes as JSON. This is public API: change it only on purpose. */
 @RegisterForReflection
 public final class PeerJson {
     private PeerJson() {}
 
     /**
-     * Another node's sidecar, as it is seen from here; what it said last stays while it is silent.
+     * Another node's sidecar, as this node sees it. Its last report is kept while it does not answer.
      *
-     * @param state {@code up}, {@code down}: three questions in a row had no good answer, or {@code unknown}: not asked often
-     *     enough yet
+     * @param state {@code up}, {@code down}: three polls in a row had no good answer, or {@code unknown}: not polled
+     *     often enough yet
      * @param since since when it is in that state
      * @param lastSeen when its last good answer came
-     * @param reason why the last question had no good answer
+     * @param reason why the last poll had no good answer
      * @param registry the version of the registry that it serves
      * @param inStep whether that is the one that this node serves
      * @param isolated why it seems to be cut off from all others
      * @param sees whether it reaches each of its own peers
      * @param notUp the backends that it does not judge up, the first hundred
-     * @param sentToken whether it is sent the token of {@code peers.token_file} itself, as releases want it that know no proof
+     * @param sentToken whether it is sent the token of {@code peers.token_file} itself, which releases without proofs
+     *     require
      * @param heardBy the peer that passes its reports on, where it does not answer this node
      */
     public record Peer(

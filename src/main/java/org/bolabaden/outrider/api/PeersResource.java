@@ -28,30 +28,30 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** What this sidecar tells the others, and what they told it. */
+/** The API routes for this sidecar's report to its peers, and for what the peers have reported. */
 @Path("/api/v1")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Peers Resource")
 public class PeersResource {
-    /** What peers ask for, as they ask. */
+    /** The path that peers poll. */
     static final String LOCAL = "/api/v1/local";
 
     private static final int OK = 200;
     private static final int NOT_MODIFIED = 304;
 
     private final Stages stages;
-    private final PeerAuthentication door;
-    // One for all that ask: they ask every two seconds, and it seldom changes.
+    private final PeerAuthentication authentication;
+    // The serialised reports are cached for all peers, which poll every two seconds while a report rarely changes.
     private final Map<NodeName, Written> written = new ConcurrentHashMap<>();
 
     private record Written(NodeReport view, String body, String tag) {}
 
-    PeersResource(Stages stages, PeerAuthentication door) {
+    PeersResource(Stages stages, PeerAuthentication authentication) {
         this.stages = stages;
-        this.door = door;
+        this.authentication = authentication;
     }
 
-    /** The peers, as they are seen from here. */
+    /** Lists the peers as this node sees them. */
     @GET
     @Path("/peers")
     @Operation(summary = "The sidecars of the other nodes, as they are seen from here")
@@ -59,7 +59,7 @@ public class PeersResource {
         return PeerJson.peers(stages);
     }
 
-    /** What peers ask for. */
+    /** Returns this node's report to a peer, or relays the report of a third node that the peer names. */
     @GET
     @Path("/local")
     @Blocking
@@ -68,7 +68,7 @@ public class PeersResource {
                     + " token of peers.token_file, where one is set")
     public Response local(
             @Context HttpServerRequest request, @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
-        PeerAuthentication.Visitor visitor = door.admit(request);
+        PeerAuthentication.Visitor visitor = authentication.admit(request);
         NodeReport own = stages.report();
         visitor.requireMeans(own.node());
         Written now = written(Optional.ofNullable(request.getHeader(PeerExchange.ABOUT))
@@ -83,7 +83,10 @@ public class PeersResource {
         return answer.build();
     }
 
-    /** Only what this node hears itself is passed on, so no report goes in circles or outlives its node. */
+    /**
+     * Returns another node's report only if this node reaches it directly, so that no report circulates or outlives its
+     * node.
+     */
     private NodeReport heardOf(String node) {
         return stages.peers().fleet().members().stream()
                 .filter(peer -> peer.node().value().equals(node) && peer.answersDirectly())

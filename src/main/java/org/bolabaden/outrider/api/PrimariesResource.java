@@ -15,7 +15,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The primaries that this node has saved. */
+/** The API route for the Redis primaries that this node has saved. */
 @Path("/api/v1/primaries")
 @Tag(name = "Primaries Resource")
 public class PrimariesResource {
@@ -29,7 +29,7 @@ public class PrimariesResource {
         this.guard = guard;
     }
 
-    /** Forgets it, and proves a primary again as a new node does. */
+    /** Forgets the service's saved primary, and then determines the primary afresh, as a new node would. */
     @DELETE
     @Path("/{service}")
     @Blocking

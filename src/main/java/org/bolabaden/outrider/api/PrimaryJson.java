@@ -15,22 +15,22 @@ import org.bolabaden.outrider.sentinel.Primary.Withheld;
 import org.bolabaden.outrider.sentinel.PrimaryStatus;
 import org.bolabaden.outrider.sentinel.SentinelId;
 
-/** Primaries and their failovers as JSON: public surface, changed on purpose only. */
+/** Primaries and their failovers as JSON. This is public API: change it only on purpose. */
 @RegisterForReflection
 public final class PrimaryJson {
     private PrimaryJson() {}
 
     /**
-     * Who is the primary of a service.
+     * The primary of a service.
      *
      * @param state {@code offered}, {@code withheld} or {@code unknown}
-     * @param source by whose word: {@code by hand}, {@code role} or "sentinel"
-     * @param master the name among the sentinels
-     * @param backend the one that is offered
+     * @param source how it is determined: {@code by hand}, {@code role} or "sentinel"
+     * @param master the name under which the Sentinels monitor it
+     * @param backend the backend that is offered as the primary
      * @param since since when it is offered or withheld
-     * @param epoch at which it was chosen
-     * @param proof what stands behind it, or why there is none
-     * @param minReplicas what it wants before it takes a write; absent: it does not say
+     * @param epoch the Sentinel epoch at which it was chosen
+     * @param proof the evidence for the primary, or why there is none
+     * @param minReplicas the replicas that it requires before it accepts a write; absent if it does not say
      */
     public record Primary(
             String state,
@@ -45,10 +45,10 @@ public final class PrimaryJson {
             List<Server> servers) {}
 
     /**
-     * One sentinel.
+     * One Redis Sentinel.
      *
-     * @param names whom it names as the primary
-     * @param tilt whether it does not trust itself
+     * @param names the server that it names as the primary
+     * @param tilt whether it is in TILT mode, in which it does not trust its own timing
      * @param reason what is wrong with it
      */
     public record Sentinel(
@@ -62,10 +62,10 @@ public final class PrimaryJson {
             Optional<String> reason) {}
 
     /**
-     * What one backend says of itself.
+     * The role that one Redis backend reports for itself.
      *
      * @param role {@code master}, {@code replica} or {@code unknown}
-     * @param of whom it follows
+     * @param of the primary that it replicates from
      */
     public record Server(String backend, boolean up, String role, Optional<String> of, Optional<String> reason) {}
 
@@ -74,10 +74,10 @@ public final class PrimaryJson {
             String service, Optional<String> from, Optional<String> to, Optional<Long> epoch, List<Step> steps) {}
 
     /**
-     * One step of it.
+     * One step of a failover.
      *
-     * @param step {@code sdown}, {@code odown}, {@code elected}, {@code selected}, {@code promoted}, {@code offered}, {@code
-     *     applied}, {@code sessions_cut}, {@code confirmed} or {@code abandoned}
+     * @param step {@code sdown}, {@code odown}, {@code elected}, {@code selected}, {@code promoted}, {@code offered},
+     *     {@code applied}, {@code sessions_cut}, {@code confirmed} or {@code abandoned}
      * @param afterMs milliseconds since the first step
      */
     public record Step(String step, Instant at, long afterMs, String detail) {}

@@ -21,12 +21,12 @@ import org.bolabaden.outrider.stages.Stages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may read the page, the API and the metrics: everybody, or with {@code api.read_token_file} whoever has its token or that
- * of {@code api.token_file}. Health is everybody's in any case; what peers ask for, and what changes something, has guards of
- * its own.
+ * Decides who may read the page, the API and the metrics. That is everybody, unless {@code api.read_token_file} is set;
+ * then a client needs its token or that of {@code api.token_file}. The health routes are always open, and the routes
+ * for peers and for changes have their own checks.
  *
- * <p>On the event loop, where nothing is read from a disk: who is right is compared with what was read within the last second,
- * and before anybody is refused a worker reads the files anew.
+ * <p>This class runs on the event loop, which must not read from disk. A token is compared with those read within the
+ * last second, and a worker reads the files again before any token is refused.
  */
 @ApplicationScoped
 class ReadAccess {
@@ -42,7 +42,7 @@ class ReadAccess {
     private @Nullable Future<Known> reading;
 
     /**
-     * What was read last.
+     * The tokens as they were last read.
      *
      * @param unreadable why one of the files could not be read
      */
@@ -56,7 +56,7 @@ class ReadAccess {
         }
     }
 
-    /** What somebody is told who may not read. */
+    /** The status and message for a client that may not read. */
     record Refusal(int status, String detail) {}
 
     ReadAccess(Vertx vertx, Stages stages, TokenCheck tokens, ConnectionLimit connections) {
@@ -66,7 +66,7 @@ class ReadAccess {
         this.connections = connections;
     }
 
-    /** Decides whether a request may go on. On its event loop. */
+    /** Decides whether a request may continue. Call it on the request's event loop. */
     void decide(RoutingContext context, Runnable allowed, Consumer<Refusal> refused) {
         HttpServerRequest request = context.request();
         NodeSettings.Api api = stages.settings().api();
@@ -94,7 +94,10 @@ class ReadAccess {
         }
     }
 
-    /** By its path as it came and as it is routed, so that no other one can be written like it. */
+    /**
+     * Returns whether the route has its own access check. Both the raw and the normalised path must match, so that no
+     * other route can be disguised as one.
+     */
     private static boolean hasGuard(RoutingContext context) {
         HttpServerRequest request = context.request();
         boolean change = CHANGES.contains(request.method());
@@ -118,7 +121,8 @@ class ReadAccess {
             refused.accept(new Refusal(
                     403, "the sidecar cannot read a token file of api:, so nobody may read this: look at its log"));
         } else if (tokens.isOneTooMany(request)) {
-            // Who guesses on has an answer a second on each connection, and nobody waits for him.
+            // The refusal is delayed by a timer, so that a guessing client gets one answer a second on each connection
+            // and blocks no thread.
             vertx.setTimer(
                     TooManyWrongTokensException.PAUSE.toMillis(),
                     later -> refused.accept(new Refusal(
@@ -140,7 +144,7 @@ class ReadAccess {
         return Optional.of(known).filter(last -> last.isFresh(files));
     }
 
-    /** On a worker; one at a time, however many ask. */
+    /** Reads the token files on a worker thread. Concurrent requests share one read. */
     private synchronized Future<Known> read(List<Path> files) {
         Future<Known> under = reading;
         if (under == null) {

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.resteasy.reactive.ResponseStatus;
 
-/** Reads the files again without waiting for the watcher. */
+/** The API route that reloads the configuration files without waiting for the file watcher. */
 @Path("/api/v1")
 @Produces(MediaType.APPLICATION_JSON)
 @Tag(name = "Reload Resource")
@@ -31,13 +31,13 @@ public class ReloadResource {
     }
 
     /**
-     * Reads the files, plans, renders, and tells how it ended: {@code status} is {@code ok} when everything is live.
+     * Reads the files, plans, renders, and returns the result: {@code status} is {@code ok} when everything is live.
      *
-     * @param force accept what is held: the files that somebody else edited; where none is held, a registry that lacks most of
-     *     what runs; never both
-     * @param overwrite replace files that somebody else wrote or edited
-     * @param shrink take a registry that lacks most of what runs
-     * @param fetch look at the registry's repository too, when it is pulled: what a push's webhook is for
+     * @param force accept what is held back: output files that were edited by hand, or, if there are none, a registry
+     *     that removes most of what runs; never both
+     * @param overwrite replace output files that Outrider did not write, or that were edited
+     * @param shrink accept a registry that removes most of what runs
+     * @param fetch also fetch the registry's git repository, if there is one, as a push webhook needs
      */
     @POST
     @Path("/reload")

@@ -21,13 +21,13 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every request passes before anybody looks at it: is it for us, does its caller show a certificate where one is
- * wanted. And what every answer has: headers that keep a browser from making more of it than it is.
+ * The filter that every request passes first. It checks that the request is addressed to this sidecar, and that it has
+ * a client certificate if one is required. It also adds security headers for browsers to every response.
  */
 @ApplicationScoped
 class RequestFilter {
     private static final Map<String, String> HEADERS = Map.of(
-            // Nothing but the page is ever shown as a document.
+            // Only the status page, which sets its own policy, may be rendered as a document.
             "Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'",
             "X-Content-Type-Options", "nosniff",
             "X-Frame-Options", "DENY",
@@ -42,7 +42,8 @@ class RequestFilter {
     private static final Set<String> BROWSERS = Set.of("origin", "accept-language");
     private static final Set<String> HEALTH = Set.of("/health", "/health/live", "/health/ready", "/health/started");
 
-    // One a line, and first the one that browsers know: some look no further than to what they do not know.
+    // Each challenge gets its own header line, and Basic comes first, because some browsers stop at a scheme that they
+    // do not know.
     private static final List<String> CHALLENGES =
             List.of("Basic realm=\"Outrider\", charset=\"UTF-8\"", "Bearer realm=\"Outrider\"");
 
@@ -68,7 +69,7 @@ class RequestFilter {
         connections.requested(context);
         context.addHeadersEndHandler(written -> harden(context.response()));
         String host = request.getHeader("Host");
-        // Who can open that socket is no browser, and has no certificate to show.
+        // A client of the command socket is not a browser and has no certificate, so both checks are skipped.
         boolean operator = Callers.isOperator(request);
         if (!operator && host != null && !isForProbes(request) && !listener.isCalled(host)) {
             refuse(
@@ -95,8 +96,8 @@ class RequestFilter {
         }
     }
 
-    // As the last thing before an answer goes: the page has a policy of its own, and of two a browser takes the
-    // stricter.
+    // Adds the security headers last, and only if they are missing: the page sets its own policy, and a browser would
+    // apply the stricter of two.
     private static void harden(HttpServerResponse response) {
         HEADERS.forEach((name, value) -> {
             if (!response.headers().contains(name)) {
@@ -106,8 +107,9 @@ class RequestFilter {
     }
 
     /**
-     * What asks on this machine whether the process lives has seldom a certificate. Others are looked at for each request, though the handshake did it: a session may be resumed, and a connection stay open,
-     * beyond the end of the certificate or of the authority.
+     * Checks the client certificate. Local health probes are exempt, because they rarely have one. Other clients are
+     * checked on every request, not only in the handshake, because a resumed session or an open connection can outlast
+     * the certificate or its CA.
      */
     private boolean isVouchedFor(HttpServerRequest request) {
         Optional<X509ExtendedTrustManager> authorities = listener.callers();
@@ -140,14 +142,19 @@ class RequestFilter {
         }
     }
 
-    /** Scrapers and health checks call a node by whatever name they have. */
+    /**
+     * Exempts scrapers and health checks from the host name check, because they call a node by any name that they have.
+     */
     private static boolean isForProbes(HttpServerRequest request) {
         boolean probed = isHealth(request)
                 || (request.method().equals(HttpMethod.GET) && request.path().equals("/metrics"));
         return probed && !isBrowser(request);
     }
 
-    /** What shows a page of somebody else's. It says in which language it wants to be answered, whatever that page does. */
+    /**
+     * Returns whether the client is a browser, which may be showing a foreign page. A browser sends Accept-Language
+     * whatever that page does.
+     */
     private static boolean isBrowser(HttpServerRequest request) {
         String agent = request.getHeader("User-Agent");
         return (agent != null && agent.startsWith("Mozilla"))
@@ -164,7 +171,7 @@ class RequestFilter {
     private static void refuse(RoutingContext context, ReadAccess.Refusal refusal) {
         HttpServerResponse response = context.response();
         if (response.closed()) {
-            // He waited for it no longer.
+            // The client has already disconnected.
             return;
         }
         if (refusal.status() == NOT_AUTHORIZED) {
@@ -172,7 +179,7 @@ class RequestFilter {
         }
         String accepted = context.request().getHeader("Accept");
         if (accepted != null && accepted.contains("text/html")) {
-            // What a browser shows to who has no login.
+            // A browser gets plain text, which it shows to a user who has no login.
             response.setStatusCode(refusal.status())
                     .putHeader("Content-Type", "text/plain;charset=UTF-8")
                     .end("Outrider: " + refusal.detail() + "\n");

@@ -4,7 +4,10 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.ext.Provider;
 
-/** Looks for room where each answer is made, on the worker that makes it: so no more come to lie about than there are workers. */
+/**
+ * Makes room for unsent responses on the worker that is about to produce one. So the limit is exceeded by at most one
+ * response for each worker.
+ */
 @Provider
 public class RoomForAnswers implements ContainerRequestFilter {
     private final ConnectionLimit connections;

@@ -4,22 +4,22 @@ import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the page that this very server gave to a browser on this machine from all other pages, by what the browser says
- * of where a request comes from.
+ * Tells this server's own page, shown by a browser on this machine, from all other pages, by the request's Origin
+ * header.
  *
- * <p>That both names are the same is not enough: a name of somebody else's can be made to lead to this machine after his
- * page was loaded (DNS rebinding), and then his page is of the same origin. An address on the loopback, and {@code
- * localhost}, cannot.
+ * <p>It is not enough that Origin and Host agree. An attacker can point a name at this machine after a page has loaded
+ * (DNS rebinding), and that page is then of the same origin. This is impossible with a loopback address or
+ * {@code localhost}.
  */
 final class SameOriginCheck {
     private SameOriginCheck() {}
 
     /**
-     * Whether that is our own page, seen on this machine.
+     * Returns whether a request comes from the sidecar's own page, opened on this machine.
      *
      * @param origin the header {@code Origin}
      * @param scheme by which the request came, {@code http} or {@code https}
-     * @param host the header {@code Host}; null: none came
+     * @param host the header {@code Host}; null if there is none
      */
     static boolean is(String origin, @Nullable String scheme, @Nullable String host) {
         return scheme != null
@@ -40,7 +40,7 @@ final class SameOriginCheck {
         return name.equalsIgnoreCase("localhost") || isLoopback(name);
     }
 
-    /** Whether it is an address on the loopback; a name is none, whatever it resolves to. */
+    /** Returns whether the text is a loopback address. A name never counts, whatever it resolves to. */
     static boolean isLoopback(String address) {
         try {
             return InetAddress.ofLiteral(address).isLoopbackAddress();

@@ -26,14 +26,14 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Peers Resource")
 public class SealedCertificateResource {
     private final Stages stages;
-    private final PeerAuthentication door;
+    private final PeerAuthentication authentication;
 
-    SealedCertificateResource(Stages stages, PeerAuthentication door) {
+    SealedCertificateResource(Stages stages, PeerAuthentication authentication) {
         this.stages = stages;
-        this.door = door;
+        this.authentication = authentication;
     }
 
-    /** What a peer asks for when it lacks a certificate. */
+    /** Returns a sealed certificate to a peer that lacks it. */
     @GET
     @Path("/{fingerprint}")
     @Blocking
@@ -43,7 +43,8 @@ public class SealedCertificateResource {
                     + " command socket")
     public String sealed(@Context HttpServerRequest request, @PathParam("fingerprint") String fingerprint) {
         String askersKey = Objects.requireNonNullElse(request.getHeader(Seal.HEADER), "");
-        PeerAuthentication.Proven asked = door.admitProof(request, Seal.keyOf(token(), fingerprint, askersKey));
+        PeerAuthentication.Proven asked =
+                authentication.admitProof(request, Seal.keyOf(token(), fingerprint, askersKey));
         String text = stages.certificates()
                 .textForPeer(fingerprint)
                 .orElseThrow(() -> new NotFoundException("this node holds no certificate with that fingerprint"));

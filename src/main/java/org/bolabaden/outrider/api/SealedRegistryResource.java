@@ -24,14 +24,14 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "Peers Resource")
 public class SealedRegistryResource {
     private final Stages stages;
-    private final PeerAuthentication door;
+    private final PeerAuthentication authentication;
 
-    SealedRegistryResource(Stages stages, PeerAuthentication door) {
+    SealedRegistryResource(Stages stages, PeerAuthentication authentication) {
         this.stages = stages;
-        this.door = door;
+        this.authentication = authentication;
     }
 
-    /** What a peer asks for when this node has a greater edition. */
+    /** Returns the sealed registry to a peer whose edition is older than this node's. */
     @GET
     @Blocking
     @Produces(MediaType.TEXT_PLAIN)
@@ -40,7 +40,8 @@ public class SealedRegistryResource {
                     "The files of the registry, sealed for the sidecar that asks; with method: peers in distribution.yaml")
     public String edition(@Context HttpServerRequest request) {
         String askersKey = Objects.requireNonNullElse(request.getHeader(Seal.HEADER), "");
-        PeerAuthentication.Proven asked = door.admitProof(request, Seal.keyOf(token(), Seal.REGISTRY, askersKey));
+        PeerAuthentication.Proven asked =
+                authentication.admitProof(request, Seal.keyOf(token(), Seal.REGISTRY, askersKey));
         try {
             return new Seal().close(stages.editions().textForPeer(), asked.key(), asked.question(), askersKey);
         } catch (IOException unreadable) {

@@ -3,19 +3,22 @@ package org.bolabaden.outrider.api;
 import java.util.stream.Stream;
 
 /**
- * Which users are programs and no persons. A reverse proxy that adds nothing to a request is known by whose its connection is:
- * nginx', HAProxy's or a container's user, and nobody's who could have typed it. Pure.
+ * Tells service accounts from human users. A reverse proxy that adds nothing to a request is recognised by the owner of
+ * its connection, such as the user of nginx, HAProxy or a container.
  */
 final class ServiceAccounts {
-    /** Debian's, Red Hat's and Alpine's login.defs: persons begin at 1000. */
+    /** The last uid of system accounts. In the login.defs of Debian, Red Hat and Alpine, human users begin at 1000. */
     private static final int LAST_OF_SYSTEM = 999;
 
-    /** systemd's DynamicUser=. */
+    /** The range of uids that systemd uses for DynamicUser=. */
     private static final int FIRST_DYNAMIC = 61_184;
 
     private static final int LAST_DYNAMIC = 65_519;
 
-    /** Both that are called nobody, of 16 bits and of 32; the first is also who is in no user namespace of ours. */
+    /**
+     * The 16-bit and the 32-bit uid of the account {@code nobody}. The first also stands for users outside this user
+     * namespace.
+     */
     private static final int NOBODY = 65_534;
 
     private static final int OLD_NOBODY = -2;
@@ -23,10 +26,10 @@ final class ServiceAccounts {
     private ServiceAccounts() {}
 
     /**
-     * Whether that is one.
+     * Returns whether the uid belongs to a service account.
      *
-     * @param own who this sidecar runs as: the command line in its container does as well
-     * @param ranges the lines of {@code /etc/subuid}, whose users are those inside containers
+     * @param own the sidecar's own uid, which is exempt because commands in its container run as it too
+     * @param ranges the lines of {@code /etc/subuid}, whose ranges are the users inside containers
      */
     static boolean isOne(int uid, int own, Stream<String> ranges) {
         if (uid == 0 || uid == own) {
@@ -39,7 +42,7 @@ final class ServiceAccounts {
                 || ranges.anyMatch(range -> isWithin(uid, range));
     }
 
-    /** {@code NAME:FIRST:COUNT}. */
+    /** Returns whether the uid is within a line of /etc/subuid, which has the form {@code NAME:FIRST:COUNT}. */
     private static boolean isWithin(int uid, String range) {
         String[] parts = range.strip().split(":", -1);
         try {

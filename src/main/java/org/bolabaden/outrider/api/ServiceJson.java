@@ -19,22 +19,22 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.sentinel.PrimaryStatus;
 import org.bolabaden.outrider.stages.Stages;
 
-/** Services, their backends and the plan as JSON: public surface, changed on purpose only. */
+/** Services, their backends and the plan as JSON. This is public API: change it only on purpose. */
 @RegisterForReflection
 public final class ServiceJson {
     private ServiceJson() {}
 
     /**
-     * A service and who serves it.
+     * A service and the backends that serve it.
      *
-     * @param panic why its verdicts are not believed
+     * @param panic why the service is in panic mode, which ignores its verdicts
      * @param muted why the events of its backends are muted
      * @param healthy how many of its backends are up
-     * @param serving the backends that requests go to now, as the proxy has it
-     * @param primary who is the primary; absent: it has none
+     * @param serving the backends that requests go to now, according to the proxy
+     * @param primary its primary; absent: it has none
      * @param failovers the last changes of the primary, the newest last; absent: it has none
-     * @param discovered how containers' labels brought it; absent: it is written down
-     * @param traffic of the last minute at this node; absent: no proxy tells
+     * @param discovered its route from container labels; absent for a service of services.yaml
+     * @param traffic its traffic in the last minute on this node; absent if no proxy reports it
      */
     public record Service(
             String name,
@@ -54,23 +54,25 @@ public final class ServiceJson {
             Optional<Traffic> traffic) {}
 
     /**
-     * A backend, what is held of it and what it shall be.
+     * A backend, with its verdict and its planned state.
      *
      * @param backend its host and port
      * @param up whether it is judged fit to serve, and its proxy has not taken it out
-     * @param status {@code unverified}, {@code up}, {@code held}, {@code absent} or {@code down}: what our own checks say
+     * @param status {@code unverified}, {@code up}, {@code held}, {@code absent} or {@code down}: the verdict of
+     *     Outrider's own checks
      * @param state {@code ready}, {@code drain} or {@code maint}: what the plan gives it
      * @param role {@code active} or {@code fallback}
      * @param since since when it has that status
      * @param reason the verdict's rule and evidence, for people
-     * @param rule which rule made the verdict: {@code first_check}, {@code fall}, {@code rise}, {@code flap}, {@code
-     *     isolation}, {@code adopted}
-     * @param evidence what the rule went by, as it stood then
-     * @param flapPenalty what is left of its penalty for coming and going
+     * @param rule which rule made the verdict: {@code first_check}, {@code fall}, {@code rise}, {@code flap},
+     *     {@code isolation}, {@code adopted}
+     * @param evidence the facts that the rule used, as they were then
+     * @param flapPenalty what is left of its penalty for flapping
      * @param weight what the plan gives it
      * @param fullWeight what the registry gives it
-     * @param serving whether new sessions go to it now, as the proxy has it
-     * @param out why the proxy gives it none although the plan has it ready; absent: it does, or the plan does not
+     * @param serving whether new sessions go to it now, according to the proxy
+     * @param out why the proxy gives it none although the plan has it ready; absent if the proxy does use it, or the
+     *     plan does not have it ready
      * @param planReason why the plan gives it that state and weight
      * @param muted why its events are muted
      */
@@ -99,12 +101,12 @@ public final class ServiceJson {
             Optional<LastCheck> lastCheck) {}
 
     /**
-     * What a verdict went by.
+     * The facts on which a verdict is based.
      *
-     * @param checks in a row that agreed
-     * @param lastFailure why the last check failed that did
-     * @param flapPenalty for coming and going
-     * @param heldDownSince since when it is held down for that
+     * @param checks the number of checks in a row that agreed
+     * @param lastFailure the reason of the most recent failed check
+     * @param flapPenalty the backend's penalty for flapping
+     * @param heldDownSince since when the backend is held down for flapping
      */
     public record Evidence(
             int checks, Optional<String> lastFailure, int flapPenalty, Optional<Instant> heldDownSince) {}
@@ -112,7 +114,7 @@ public final class ServiceJson {
     /**
      * The last check of a backend; times in milliseconds.
      *
-     * @param said what its command said, for one that is a command
+     * @param said the command's output, for a check that runs one
      */
     public record LastCheck(
             Instant at,
@@ -126,13 +128,13 @@ public final class ServiceJson {
             double firstByteMs,
             double totalMs) {}
 
-    /** The plan as it stands. */
+    /** The current plan: the state and weight of every backend. */
     public record Plan(long sequence, List<PlannedServer> servers) {}
 
     /**
      * What the plan gives a backend.
      *
-     * @param serving whether new sessions go to it now, as the proxy has it
+     * @param serving whether new sessions go to it now, according to the proxy
      * @param out why the proxy gives it none although the plan has it ready
      */
     public record PlannedServer(
@@ -154,7 +156,7 @@ public final class ServiceJson {
                 .toList();
     }
 
-    /** The service of that name, or the one that answers for that host and path. */
+    /** Returns the service with this name, or the one that serves this host and path. */
     static Service service(String name, Stages stages) {
         return service(AskedService.find(name, stages), stages.health().snapshot(), stages.proxies(), stages);
     }
@@ -171,10 +173,10 @@ public final class ServiceJson {
     }
 
     /**
-     * One service.
+     * Converts one service to JSON.
      *
-     * @param health of its backends, as far as they were checked
-     * @param served who gets new sessions really
+     * @param health the health of its backends, as far as they were checked
+     * @param served which backends really get new sessions from the proxy
      */
     public static Service service(
             ServicePlan plan,

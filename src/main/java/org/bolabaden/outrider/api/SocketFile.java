@@ -16,37 +16,39 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.bolabaden.outrider.process.UnixAddress;
 
 /**
- * A UNIX socket that its user and group alone can open, from its first moment on: it is made in a directory that only its
- * user enters, and moved to its place with the rights that it shall have.
+ * A UNIX socket that only its user and group can open, from the moment it exists. It is created in a private directory,
+ * given its permissions, and then moved into place.
  *
- * @param path where it is
- * @param channel what listens there
- * @param key which file that is, so that another one is never taken away
+ * @param path the socket's path
+ * @param channel the channel that listens on it
+ * @param key the socket file's inode, so that another file at that path is never deleted
  */
 record SocketFile(Path path, ServerSocketChannel channel, Object key) implements AutoCloseable {
     private static final String OWNER_AND_GROUP = "rw-rw----";
     private static final String OWNER = "rwx------";
     private static final String BESIDE = ".new";
-    // <bits/stat.h>
+    // The file type mask and the socket type, from <bits/stat.h>.
     private static final int KIND = 0xF000;
     private static final int SOCKET = 0xC000;
 
     /**
-     * Begins to listen there. What a killed process left is replaced; one on which somebody answers is not.
+     * Starts to listen at the path. A socket left by a killed process is replaced, but one on which a process answers
+     * is not.
      *
-     * @throws IOException in one line for the operator
+     * @throws IOException with one line for the operator
      */
     static SocketFile listen(Path path) throws IOException {
         Path absolute = path.toAbsolutePath();
         requireFree(absolute);
-        Path room = absolute.resolveSibling(absolute.getFileName() + BESIDE);
-        Path made = room.resolve(absolute.getFileName());
-        remove(room, made);
-        Files.createDirectory(room, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER)));
+        Path privateDirectory = absolute.resolveSibling(absolute.getFileName() + BESIDE);
+        Path made = privateDirectory.resolve(absolute.getFileName());
+        remove(privateDirectory, made);
+        Files.createDirectory(
+                privateDirectory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER)));
         try {
             return listen(absolute, made);
         } finally {
-            remove(room, made);
+            remove(privateDirectory, made);
         }
     }
 
@@ -80,7 +82,8 @@ record SocketFile(Path path, ServerSocketChannel channel, Object key) implements
     private static boolean isAnswered(Path path) throws IOException {
         try (UnixAddress address = UnixAddress.of(path);
                 SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            // Without waiting for one whose queue is full, who is at home as well.
+            // Connect without blocking, so as not to wait for a listener whose queue is full. Such a listener is alive
+            // too.
             channel.configureBlocking(false);
             channel.connect(address.address());
             return true;
@@ -89,16 +92,16 @@ record SocketFile(Path path, ServerSocketChannel channel, Object key) implements
         }
     }
 
-    private static void remove(Path room, Path made) throws IOException {
+    private static void remove(Path privateDirectory, Path made) throws IOException {
         Files.deleteIfExists(made);
-        Files.deleteIfExists(room);
+        Files.deleteIfExists(privateDirectory);
     }
 
     private static Object key(Path file) throws IOException {
         return Files.getAttribute(file, "unix:ino", LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** Why it cannot be there, and what to do. */
+    /** Explains why the socket could not be created, and what to do. */
     static String why(Exception refused) {
         return switch (refused) {
             case NoSuchFileException missing -> "its directory does not exist; make it";
@@ -108,7 +111,7 @@ record SocketFile(Path path, ServerSocketChannel channel, Object key) implements
         };
     }
 
-    /** Takes it away, if it is still this one. */
+    /** Closes the socket and deletes its file, unless another file has replaced it. */
     @Override
     public void close() {
         try {
@@ -117,7 +120,7 @@ record SocketFile(Path path, ServerSocketChannel channel, Object key) implements
                 Files.delete(path);
             }
         } catch (IOException staysThere) {
-            // Nobody answers on it, and the next one replaces it.
+            // A leftover socket file is harmless: no process answers on it, and the next start replaces it.
             return;
         }
     }

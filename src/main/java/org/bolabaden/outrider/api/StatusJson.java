@@ -18,23 +18,23 @@ import org.bolabaden.outrider.peers.Peer;
 import org.bolabaden.outrider.render.OutputStatus;
 import org.bolabaden.outrider.stages.Stages;
 
-/** The status as JSON: public surface, changed on purpose only. */
+/** The sidecar's status as JSON. This is public API: change it only on purpose. */
 @RegisterForReflection
 public final class StatusJson {
     private StatusJson() {}
 
     /**
-     * This sidecar at a glance.
+     * A summary of this sidecar's state.
      *
-     * @param status {@code ok}, or {@code degraded}: a proxy does not answer, files are broken, an
-     *     output is not live, a service has no backend, fails its visitors or is in panic, the node seems cut off, its public records are not as
-     *     they should be
+     * @param status {@code ok}, or {@code degraded}: a proxy does not answer, files are broken, an output is not live,
+     *     a service has no backend, fails its clients or is in panic, the node seems cut off, its public records are
+     *     not as they should be
      * @param peers the sidecars of the other nodes, and how many answer; absent: there is none
      * @param isolation why the node seems cut off from all others; absent: it does not
-     * @param dns how this node's public records stand; absent: it keeps none
-     * @param discovery why this node's Traefik cannot be asked what labels give it; absent: it can, or need not
+     * @param dns the state of this node's public DNS records; absent: it keeps none
+     * @param discovery why this node's Traefik cannot be queried for its routes; absent if it can, or discovery is off
      * @param drains what is drained, without the sessions that are left: {@code /api/v1/drains} has them
-     * @param overview the verdict on top and its causes, those on other nodes too
+     * @param overview the overall verdict and its causes, including those on other nodes
      */
     public record Status(
             String status,
@@ -55,14 +55,14 @@ public final class StatusJson {
             Optional<OverviewJson> overview) {}
 
     /**
-     * The registry that runs, and how it came here.
+     * The registry in force, and how it got to this node.
      *
-     * @param version of its content: equal on every node that has the same files
-     * @param error why it is not what the files say
-     * @param method who brings the files
-     * @param commit the newest that is here; with git alone, as branch, fetchedAt and remoteError
-     * @param remoteError why no newer one can be had
-     * @param conflicts what Syncthing set aside
+     * @param version the hash of its content, equal on every node that has the same files
+     * @param error why it differs from the files
+     * @param method how the files are distributed
+     * @param commit the newest fetched commit; only with git, like branch, fetchedAt and remoteError
+     * @param remoteError why the last fetch failed
+     * @param conflicts Syncthing's conflict copies
      */
     public record RegistryStatus(
             String version,
@@ -77,9 +77,9 @@ public final class StatusJson {
             List<String> conflicts) {}
 
     /**
-     * The HAProxy beside us.
+     * The state of the local HAProxy.
      *
-     * @param configured whether there is one to drive
+     * @param configured whether Outrider drives an HAProxy at all
      */
     public record HaproxyStatus(boolean configured, boolean up, Optional<Long> pid, Optional<String> version) {}
 
@@ -95,15 +95,19 @@ public final class StatusJson {
     public record Output(String output, String template, String state, Instant since, Optional<String> reason) {}
 
     /**
-     * What a reload came to.
+     * The result of a reload.
      *
-     * @param status {@code ok}: everything is live; {@code degraded}: the registry or an output is not as the files want it
+     * @param status {@code ok} if everything is live; {@code degraded} if the registry or an output does not match the
+     *     files
      */
     public record Reloaded(String status, RegistryStatus registry, List<Output> outputs) {}
 
     public record Counts(int total, int healthy) {}
 
-    /** RFC 9457. Named for the native build, which cannot see it in any method's return type. */
+    /**
+     * An error as RFC 9457 defines it. It is declared here for the native build, which cannot find it in any method's
+     * return type.
+     */
     public record Problem(String type, String title, int status, String detail) {}
 
     static Status status(Stages stages) {
@@ -149,7 +153,7 @@ public final class StatusJson {
                 Optional.of(OverviewJson.of(stages.overview())));
     }
 
-    /** Whether its node has no container of it now, which is nothing to worry about. */
+    /** Returns whether the backend's node has no container for it now, which is not a fault. */
     public static boolean isAbsent(ServiceJson.Backend backend) {
         return backend.status().equals(Verdict.Status.ABSENT.word());
     }
@@ -158,7 +162,7 @@ public final class StatusJson {
         return new Counts(all.size(), (int) all.stream().filter(healthy).count());
     }
 
-    /** Whether everything that the files want is in force. */
+    /** Returns whether the registry and all outputs match the configuration files. */
     private static boolean isSettled(Stages stages) {
         return stages.registry().error().isEmpty()
                 && stages.distribution().status().remoteError().isEmpty()
@@ -180,7 +184,7 @@ public final class StatusJson {
                 came.conflicts());
     }
 
-    /** How rendered files stand. */
+    /** Converts the states of the rendered files to JSON. */
     public static List<Output> outputs(List<OutputStatus> outputs) {
         return outputs.stream()
                 .map(output -> new Output(

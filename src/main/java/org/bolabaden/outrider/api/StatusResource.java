@@ -16,9 +16,9 @@ import org.bolabaden.outrider.sentinel.MinReplicas;
 import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** What this sidecar knows and decided, read only. */
-// Quarkus looks the strategy of application.properties up by its name, which the native executable has to know;
-// the others are told as they are.
+/** The read-only API routes for what this sidecar knows and has decided. */
+// The native executable must know these classes: Quarkus looks up the naming strategy of application.properties by
+// name, and the others are serialised directly.
 @RegisterForReflection(
         targets = {
             PropertyNamingStrategies.SnakeCaseStrategy.class,
@@ -68,21 +68,21 @@ public class StatusResource {
         return ServiceJson.plan(stages);
     }
 
-    /** What containers' labels bring, from where, and what of this node's stays at home. */
+    /** Returns the routes found in container labels, their nodes, and this node's routers that are not shared. */
     @GET
     @Path("/discovered")
     public DiscoveredJson.Discovered discovered() {
         return DiscoveredJson.discovered(stages);
     }
 
-    /** The registry that runs, and how it came here. */
+    /** Returns the registry in force, and how it got to this node. */
     @GET
     @Path("/registry")
     public StatusJson.RegistryStatus registry() {
         return StatusJson.registry(stages);
     }
 
-    /** This node's public records: what is wanted, what the zone has, and what was last done. */
+    /** Returns this node's public DNS records: what they should be, what the zone has, and the last change. */
     @GET
     @Path("/dns")
     public DnsJson.Dns dns() {
@@ -93,10 +93,10 @@ public class StatusResource {
     }
 
     /**
-     * What the status page is drawn from, in few words, since it is fetched often.
+     * Returns the data for the status page, kept small because it is fetched often.
      *
-     * @param services names; none: all. One that is not in the registry is left out
-     * @param latency whether each backend comes with what its last checks took
+     * @param services the services to include, or none for all; a name that is not in the registry is left out
+     * @param latency whether each backend comes with the durations of its last checks
      */
     @GET
     @Path("/page")

@@ -14,8 +14,8 @@ import org.bolabaden.outrider.secret.SecretFile;
 import org.bolabaden.outrider.stages.Stages;
 
 /**
- * Whether who asks has the token. A right one always counts, however many wrong ones came from its address: others have that
- * address too, whoever runs beside the operator or beside a peer.
+ * Checks a request's token. A correct token is always accepted, however many wrong ones came from its address, because
+ * the operator or a peer may share that address with other clients.
  */
 @ApplicationScoped
 class TokenCheck {
@@ -33,12 +33,13 @@ class TokenCheck {
     }
 
     /**
-     * Returns when the request has the token of that file as its {@code Authorization: Bearer}. Reads the file: on a worker.
+     * Returns normally if the request has the file's token as its {@code Authorization: Bearer}. It reads the file, so
+     * call it on a worker thread.
      *
-     * @param unreadableMeans what it means for who asks that the file cannot be read
-     * @param remedy what to send instead
-     * @throws NotAuthorizedException when it has none, or a wrong one
-     * @throws TooManyWrongTokensException when it has a wrong one, and there were too many before
+     * @param unreadableMeans the message for the client if the file cannot be read
+     * @param remedy the message that says what to send instead
+     * @throws NotAuthorizedException when the token is missing or wrong
+     * @throws TooManyWrongTokensException when the token is wrong, and too many wrong ones came before
      * @throws ForbiddenException when the file cannot be read
      */
     void require(Path file, HttpServerRequest request, String unreadableMeans, String remedy) {
@@ -46,7 +47,7 @@ class TokenCheck {
         try {
             token = read(file);
         } catch (IOException unreadable) {
-            // Which file, and what is wrong with it, is for the node's operator.
+            // The file's name and fault go only to the operator's log, not to the client.
             unreadable(unreadable);
             throw new ForbiddenException(unreadableMeans);
         }
@@ -55,21 +56,22 @@ class TokenCheck {
             connections.proven(request);
             return;
         }
-        // Who shows none guesses nothing; nor does a browser that goes on sending its login.
+        // Only a wrong bearer token counts as a guess, not a missing one or a browser that keeps sending its login.
         if (BearerToken.isBearer(presented) && isOneTooMany(request)) {
-            // A question has its turn meanwhile, which the next one waits for.
+            // A GET is refused without delay, because it holds a turn in the answer queue that the next request waits
+            // for.
             throw new TooManyWrongTokensException(
                     Callers.address(request), request.method().equals(HttpMethod.GET));
         }
         throw new NotAuthorizedException(remedy, "Bearer");
     }
 
-    /** The token of that file. Blocks. */
+    /** Reads the token from the file. This call blocks. */
     static BearerToken read(Path file) throws IOException {
         return BearerToken.of(SecretFile.line(file, LONGEST_TOKEN));
     }
 
-    /** Counts a wrong token; whether there were too many from its address before. */
+    /** Counts a wrong token, and returns whether its address had already sent too many. */
     boolean isOneTooMany(HttpServerRequest request) {
         String caller = Callers.address(request);
         Instant now = Instant.now();
@@ -85,7 +87,7 @@ class TokenCheck {
         return false;
     }
 
-    /** Tells the operator that a token cannot be read. */
+    /** Emits an event that a token file cannot be read, at most once a minute. */
     synchronized void unreadable(IOException why) {
         Instant now = Instant.now();
         if (now.isAfter(unreadableTold.plus(TELL_AGAIN))) {

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.api;
 import jakarta.ws.rs.ClientErrorException;
 import java.time.Duration;
 
-/** One more wrong token from an address that presented too many. */
+/** Refuses a wrong token from an address that has already presented too many. */
 final class TooManyWrongTokensException extends ClientErrorException {
     static final int STATUS = 429;
     static final Duration PAUSE = Duration.ofSeconds(1);
@@ -11,13 +11,17 @@ final class TooManyWrongTokensException extends ClientErrorException {
 
     private final boolean atOnce;
 
-    /** @param atOnce whether others would wait for as long as he does */
+    /**
+     * Creates the refusal.
+     *
+     * @param atOnce whether to answer without a pause, because other requests would have to wait for it too
+     */
     TooManyWrongTokensException(String address, boolean atOnce) {
         super(words(address), STATUS);
         this.atOnce = atOnce;
     }
 
-    /** How long he waits for his answer. */
+    /** Returns how long the refusal is delayed. */
     Duration pause() {
         return atOnce ? Duration.ZERO : PAUSE;
     }

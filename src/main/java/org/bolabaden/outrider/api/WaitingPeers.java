@@ -16,12 +16,14 @@ import org.bolabaden.outrider.stages.Stages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Peers that want to hear at once when this node offers something else. Their questions wait here before it is their turn to be
- * answered ({@link AnswerQueue}), so that they hold neither a thread nor anybody else's place.
+ * Holds the long polls of peers that want to learn at once when this node's offered routes change. The requests wait
+ * here before they enter the {@link AnswerQueue}, so that they hold neither a thread nor another client's turn.
  */
 @ApplicationScoped
 class WaitingPeers {
-    /** The longest pause that a peer may make between two questions ({@code peers.interval}). */
+    /**
+     * The longest wait, which equals the longest interval that a peer may have between polls ({@code peers.interval}).
+     */
     private static final long LONGEST_MILLIS = 60_000;
 
     private static final Pattern MILLIS = Pattern.compile("[0-9]{1,9}");
@@ -38,7 +40,10 @@ class WaitingPeers {
         discovery.onNews(() -> waiting.forEach(this::goOn));
     }
 
-    /** Goes on with a question: at once, unless it may wait and its asker knows what this node offers. On its event loop. */
+    /**
+     * Continues a request at once, unless it is a long poll from a peer that already knows this node's offers. Call it
+     * on the request's event loop.
+     */
     void await(HttpServerRequest request, Runnable next) {
         long millis = patience(request);
         if (millis == 0) {
@@ -47,7 +52,7 @@ class WaitingPeers {
         }
         Waiting one = new Waiting(vertx.getOrCreateContext(), next);
         waiting.add(one);
-        // After it is among them: news that come right now are told to it.
+        // Compare only after the request is registered, so that a change at this very moment is not missed.
         if (knows(
                 request.getHeader("If-None-Match"),
                 discovery.own(),
@@ -72,7 +77,9 @@ class WaitingPeers {
                 .orElse(0L);
     }
 
-    /** The tag of an answer that has those offers and vouches for those routes, whatever else it says. */
+    /**
+     * Returns the ETag of a report. Its suffix depends only on the node's offers and the routes that it vouches for.
+     */
     static String tag(String content, NodeReport view) {
         return '"' + content + end(view.offers(), view.vouched());
     }

@@ -7,20 +7,22 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.impl.RoutingContextInternal;
 
 /**
- * Waits for the end of a request before anybody acts on it. Quarkus has a worker read the body as it comes, so that eight that
- * never end would hold all eight.
+ * Reads a whole request before it is handled. Quarkus has a worker read the body as it arrives, so eight requests that
+ * never end would hold all eight workers.
  */
 final class WholeRequest {
-    /** As quarkus.http.limits.max-body-size says, which is what refuses an announced one. */
+    /**
+     * The body limit, equal to quarkus.http.limits.max-body-size, which refuses a request that announces a larger body.
+     */
     private static final int LARGEST = 64 * 1024;
 
     private WholeRequest() {}
 
     /**
-     * Goes on when all of it has come.
+     * Continues once the whole request has arrived.
      *
      * @param whole runs on the request's event loop
-     * @param tooLarge instead, when it is longer than it may be
+     * @param tooLarge runs instead if the body exceeds the limit
      */
     static void await(RoutingContext context, Runnable whole, Runnable tooLarge) {
         HttpServerRequest request = context.request();

@@ -9,8 +9,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.stages.Stages;
 
 /**
- * Lets only those change something who may: the operator over his own socket; with a token configured, whoever presents it;
- * without one, who is on this machine himself, and of the web pages that a browser on it shows our own alone.
+ * Decides who may make changes. The operator on the command socket always may. If a token is configured, any client
+ * that presents it may. Without a token, only direct clients on this machine may, and of web pages only the sidecar's
+ * own.
  */
 @ApplicationScoped
 class WriteAccess {
@@ -25,7 +26,7 @@ class WriteAccess {
     }
 
     /**
-     * Returns when the request may change something. On a worker.
+     * Returns normally if the request may make a change. Call it on a worker thread.
      *
      * @throws NotAuthorizedException without the right token, where one is configured
      * @throws TooManyWrongTokensException when the caller presented too many wrong ones
@@ -60,7 +61,10 @@ class WriteAccess {
         }
     }
 
-    /** A browser names the page's origin; what it shows must not steer the sidecar of the machine it runs on. */
+    /**
+     * Refuses foreign web pages by their Origin header: a page must not control the sidecar of the machine whose
+     * browser shows it.
+     */
     private static void requireOwnPage(HttpServerRequest request) {
         String origin = request.getHeader("Origin");
         if (origin != null && !SameOriginCheck.is(origin, request.scheme(), request.getHeader("Host"))) {

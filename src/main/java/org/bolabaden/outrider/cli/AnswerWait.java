@@ -13,13 +13,16 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.api.ServiceJson;
 import org.bolabaden.outrider.docker.UnreadyContainer;
 
-/** Waits until what replaced a container answers: the sidecar's checks see it, and its own health check passes if it has one. */
+/**
+ * Waits until the new container of a redeployment answers: the sidecar's checks pass, and so does Docker's health check
+ * if the container has one.
+ */
 record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContainers containers) {
     private static final Duration POLL = Duration.ofMillis(250);
-    /** The first check may have met the old container as it went. */
+    /** Two checks must pass, because the first may have reached the old container while it was stopping. */
     private static final int PROOFS = 2;
 
-    /** Waits until it is well, and returns nothing; or until the limit, and returns how long that took. */
+    /** Waits for the new container. Returns empty once it is healthy, or the time waited if the limit ran out first. */
     Optional<Duration> failsAfter(WaitLimit limit) throws InterruptedException {
         Instant begin = Instant.now();
         long start = System.nanoTime();
@@ -38,7 +41,9 @@ record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContaine
         return Optional.of(waited.compareTo(limit.total()) < 0 ? waited : limit.total());
     }
 
-    /** Adds the latest checks to those that each backend has passed in a row, and returns whether all have passed enough. */
+    /**
+     * Records the checks that each backend has passed in a row, and returns whether all backends have passed enough.
+     */
     private boolean passes(Map<String, Set<Instant>> passed, Instant begin) {
         for (ServiceJson.Backend backend : now()) {
             Set<Instant> proofs = passed.computeIfAbsent(RedeployTarget.id(backend), first -> new HashSet<>());
@@ -56,7 +61,10 @@ record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContaine
                         >= PROOFS);
     }
 
-    /** Its backends as they are; one whose labels are gone is not among them, nor any while the sidecar restarts. */
+    /**
+     * Returns the target's local backends as they are now. A backend whose labels are gone is missing, and the list is
+     * empty while the sidecar restarts.
+     */
     private List<ServiceJson.Backend> now() {
         Set<String> services =
                 target.services().stream().map(ServiceJson.Service::name).collect(Collectors.toSet());
@@ -71,7 +79,7 @@ record AnswerWait(SidecarClient sidecar, RedeployTarget target, ReplacedContaine
         }
     }
 
-    /** Why it is not well, as far as Docker or its last checks tell. */
+    /** Returns why the new container is not healthy, according to Docker or to the last checks. */
     String trouble() {
         return containers.unready().map(UnreadyContainer::toString).orElseGet(this::failedChecks);
     }

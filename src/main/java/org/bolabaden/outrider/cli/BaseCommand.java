@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What all commands have: where they write, and the configuration that they go by. */
+/** The base of all commands. It gives them their output and the configuration directory. */
 @Command(mixinStandardHelpOptions = true)
 @RegisterForReflection
 abstract class BaseCommand implements Callable<Integer> {
@@ -31,7 +31,7 @@ abstract class BaseCommand implements Callable<Integer> {
         return Terminal.of(spec());
     }
 
-    /** The configuration directory. */
+    /** Returns the configuration directory that {@code --config} names. */
     Path directory() {
         return ((OutriderCommand) spec().root().userObject()).config();
     }
@@ -40,7 +40,7 @@ abstract class BaseCommand implements Callable<Integer> {
         return new ConfigurationDirectory(directory(), System.getenv());
     }
 
-    /** The sidecar whose address watcher.yaml tells. */
+    /** Returns a client for the sidecar at the address in watcher.yaml. */
     SidecarClient sidecar() throws ConfigurationException {
         return new SidecarClient(files().settings());
     }

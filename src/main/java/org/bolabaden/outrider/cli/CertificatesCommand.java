@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code outrider certificates}: what the fleet holds and the edge shows; with {@code --renew}, an order by force. */
+/**
+ * {@code outrider certificates} lists the certificates that the fleet holds and that this node's proxy presents.
+ * {@code --renew} forces a new order.
+ */
 @Command(
         name = "certificates",
         description =
@@ -28,15 +31,15 @@ final class CertificatesCommand extends JsonCommand {
         if (renew != null) {
             return renew(sidecar(), renew);
         }
-        JsonNode told = sidecar().get(PATH);
-        CertificatesJson.Listing all = Json.read(told, CertificatesJson.Listing.class);
-        return tell(told, isWell(all), terminal -> new CertificatesText(terminal, Instant.now()).print(all));
+        JsonNode response = sidecar().get(PATH);
+        CertificatesJson.Listing all = Json.read(response, CertificatesJson.Listing.class);
+        return tell(response, isWell(all), terminal -> new CertificatesText(terminal, Instant.now()).print(all));
     }
 
     private int renew(SidecarClient sidecar, String name) throws IOException {
-        JsonNode told = sidecar.post(PATH + "/renewals?name=" + SidecarClient.encode(name));
-        CertificatesJson.Renewals begun = Json.read(told, CertificatesJson.Renewals.class);
-        return tell(told, true, terminal -> {
+        JsonNode response = sidecar.post(PATH + "/renewals?name=" + SidecarClient.encode(name));
+        CertificatesJson.Renewals begun = Json.read(response, CertificatesJson.Renewals.class);
+        return tell(response, true, terminal -> {
             begun.renewing()
                     .forEach(names -> terminal.say("ordering a new certificate for " + String.join(", ", names)));
             terminal.say("'outrider certificates' shows the result");

@@ -6,7 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.bolabaden.outrider.api.CertificatesJson;
 
-/** The certificates for people. */
+/** Prints the list of certificates as text. */
 record CertificatesText(Terminal terminal, Instant now) {
     private static final int HOSTS_SHOWN = 3;
 

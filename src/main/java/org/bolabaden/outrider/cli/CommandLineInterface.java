@@ -8,13 +8,13 @@ import org.bolabaden.outrider.observe.LibraryLog;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 import picocli.CommandLine;
 
-/** Takes the arguments, runs the command they name, and turns every failure into one line and an exit code. */
+/** Runs the command that the arguments name, and turns every failure into one line and an exit code. */
 public final class CommandLineInterface {
     private CommandLineInterface() {}
 
-    /** The exit code: 0 fine, 1 unhealthy, 2 bad usage or configuration. */
+    /** Runs the command and returns its exit code: 0 fine, 1 unhealthy, 2 bad usage or configuration. */
     public static int execute(String... args) {
-        // "run" has its own way, from when it has an event log.
+        // Libraries log nothing. "run" turns their messages into events once it has an event log.
         LibraryLog.silence();
         OutriderCommand root = new OutriderCommand();
         CommandLine line = root.line(args);
@@ -36,7 +36,7 @@ public final class CommandLineInterface {
         return line.execute(withCommand(line, args));
     }
 
-    // "outrider" and "outrider --config DIR" are "outrider run" and "outrider run --config DIR".
+    // Makes "run" the default command: "outrider --config DIR" means "outrider run --config DIR".
     private static String[] withCommand(CommandLine line, String[] args) {
         List<String> words = Arrays.asList(args);
         boolean named = words.stream().anyMatch(line.getSubcommands()::containsKey);
@@ -51,7 +51,7 @@ public final class CommandLineInterface {
         return run;
     }
 
-    /** Who reads JSON reads standard output, and shall find there why it is not what was asked for. */
+    /** With {@code --json} a program reads standard output, so an error must be printed there too. */
     private static boolean wantsJson(CommandLine.ParseResult parsed) {
         return parsed.hasMatchedOption("--json")
                 || parsed.subcommands().stream().anyMatch(CommandLineInterface::wantsJson);

@@ -9,7 +9,10 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 
-/** Standard output or standard error of a command: all that it writes goes through here, and no hidden character but ours. */
+/**
+ * Standard output or standard error of a command. All output passes through this class, which escapes hidden characters
+ * except for Outrider's own control sequences.
+ */
 final class CommandOutput extends PrintWriter {
     private final Writer target;
     private final ControlCodes codes;
@@ -28,7 +31,7 @@ final class CommandOutput extends PrintWriter {
         return codes;
     }
 
-    /** Writes a file's content as it is, for where no terminal shows it. */
+    /** Writes a file's content without escaping. Use it only when the output is not a terminal. */
     void exactly(String content) {
         flush();
         try {
@@ -38,7 +41,7 @@ final class CommandOutput extends PrintWriter {
         }
     }
 
-    /** Each text comes in one piece: nothing before it buffers. */
+    /** Escapes hidden characters. No buffer precedes this writer, so a control sequence never arrives in two pieces. */
     private static final class Printable extends Writer {
         private final Writer target;
         private final ControlCodes codes;

@@ -4,7 +4,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 
-/** Vert.x for what a command sends by itself: one thread, and names by the system's resolver as in the sidecar. */
+/**
+ * A Vert.x instance for requests that a command sends itself. It has one event loop and, like the sidecar, uses the
+ * system's resolver.
+ */
 record CommandVertx(Vertx vertx) implements AutoCloseable {
     CommandVertx() {
         this(start());

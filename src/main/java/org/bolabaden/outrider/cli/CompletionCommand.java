@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 
-/** {@code source <(outrider completion)}. */
+/** {@code outrider completion} prints a shell completion script, for {@code source <(outrider completion)}. */
 @Command(name = "completion", description = "Prints a completion script for bash and zsh.")
 final class CompletionCommand extends BaseCommand {
     @Override

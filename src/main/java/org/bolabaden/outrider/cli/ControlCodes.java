@@ -4,44 +4,46 @@ import java.security.SecureRandom;
 import org.bolabaden.outrider.observe.PrintableText;
 
 /**
- * Tells the sequences by which this program steers a terminal from all others. Ours have a number in them until they are
- * written, which is another one each time and which nobody outside knows; so what a backend, a peer or a file says can
- * colour nothing, move no cursor and hide no text.
+ * Tells Outrider's own terminal control sequences from all others. Until they are written, Outrider's sequences contain
+ * a secret number that differs in each run. Text from a backend, a peer or a file therefore cannot set a colour, move
+ * the cursor or hide text.
  *
- * @param begin how a sequence of ours begins until it is written
+ * @param begin the prefix of Outrider's own sequences until they are written
  */
 record ControlCodes(String begin) {
-    /** Takes away what the line has from here on. */
+    /** The control code that erases from the cursor to the end of the line. */
     static final String REST_OF_LINE = "K";
 
     private static final String WRITTEN = "\u001b[";
 
-    /** Without a number, for what is not written to a terminal. */
+    /** Control codes without a secret number, for output that does not go to a terminal. */
     static final ControlCodes PLAIN = new ControlCodes(WRITTEN);
 
     static ControlCodes secret() {
         return new ControlCodes(WRITTEN + Long.toUnsignedString(new SecureRandom().nextLong()) + ";");
     }
 
-    /** One of ours, such as {@code 31m}. */
+    /** Returns Outrider's own control sequence for a code such as {@code 31m}. */
     String of(String code) {
         return begin + code;
     }
 
-    /** The same text, whose sequences are all ours: for what is made of our own words alone. */
+    /** Marks all control sequences in the text as Outrider's own. Use it only for text that has no outside input. */
     String own(String text) {
         return text.replace(WRITTEN, begin);
     }
 
     /**
-     * The text with every hidden character as JSON has it, such as {@code \\u202e}, so that JSON stays the same; lines end and
-     * tabs are as they were. Sequences of ours are kept, and not ready to be written yet.
+     * Escapes every hidden character as JSON does, such as {@code \\u202e}, so that JSON keeps its meaning. Line ends
+     * and tabs are kept. Outrider's own sequences are kept too, and still contain the secret number.
      */
     String printable(String text) {
         return text.chars().allMatch(c -> c >= ' ' && c <= '~') ? text : escaped(text, begin);
     }
 
-    /** The same, ready to be written. */
+    /**
+     * Escapes hidden characters like {@link #printable}, and removes the secret number from Outrider's own sequences.
+     */
     String written(String text) {
         return text.chars().allMatch(c -> c >= ' ' && c <= '~') ? text : escaped(text, WRITTEN);
     }
@@ -67,7 +69,7 @@ record ControlCodes(String begin) {
         return visible.toString();
     }
 
-    // To the beginning of a line goes nobody but who takes it away.
+    // A carriage return is allowed only before a line feed, or before Outrider's own sequence that erases the line.
     private boolean isLayout(String text, int at) {
         char c = text.charAt(at);
         return c == '\n'

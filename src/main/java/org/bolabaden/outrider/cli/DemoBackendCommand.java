@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** A backend of the demo: answers every request with its node's name. */
+/** A backend for the demo, which answers every request with its node's name. */
 @Command(name = "demo-backend", hidden = true, description = "Serves one backend of the demo.")
 final class DemoBackendCommand extends BaseCommand {
     @Option(names = "--address", required = true)

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code outrider demo}: the main job, to look at. */
+/** {@code outrider demo} runs three nodes on this machine, so that a user can watch a failover. */
 @Command(
         name = "demo",
         description = "Runs three nodes on this machine, each with HAProxy, Outrider and backends, until Ctrl-C.")

@@ -11,7 +11,10 @@ import org.bolabaden.outrider.registry.RouteGuard;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code outrider discovered}: what labels bring, from where, and what of this node's stays at home. */
+/**
+ * {@code outrider discovered} lists the routes found in container labels, the nodes that offer them, and the routes of
+ * this node that are not shared.
+ */
 @Command(
         name = "discovered",
         description = "Lists what containers' labels bring, and what of this node's the others do not serve, and why."
@@ -24,11 +27,11 @@ final class DiscoveredCommand extends JsonCommand {
 
     @Override
     public Integer call() throws Exception {
-        JsonNode told = sidecar().get("/api/v1/discovered");
-        DiscoveredJson.Discovered all = Json.read(told, DiscoveredJson.Discovered.class);
+        JsonNode response = sidecar().get("/api/v1/discovered");
+        DiscoveredJson.Discovered all = Json.read(response, DiscoveredJson.Discovered.class);
         DiscoveredDifferences differences = new DiscoveredDifferences(all);
         boolean well = all.fault().isEmpty() && !(diff && !differences.isNone());
-        return tell(told, well, terminal -> {
+        return tell(response, well, terminal -> {
             if (!all.on()) {
                 terminal.say("discovery is off: write discovery: {} into watcher.yaml to serve what labels bring");
                 return;
@@ -48,7 +51,7 @@ final class DiscoveredCommand extends JsonCommand {
         all.routes()
                 .forEach(route ->
                         out.printf("%s  %s%n", terminal.strong("%-36s".formatted(route.service())), origin(route)));
-        // A sidecar of an earlier release passes nothing through.
+        // A sidecar of an earlier release reports no passthrough routes.
         List<DiscoveredJson.Passed> passed = Objects.requireNonNullElse(all.passed(), List.of());
         if (all.routes().isEmpty() && passed.isEmpty()) {
             terminal.say("no node offers anything");
@@ -61,7 +64,7 @@ final class DiscoveredCommand extends JsonCommand {
                 terminal.say("  " + home.reason());
             });
         }
-        // A sidecar of an earlier release has neither.
+        // A sidecar of an earlier release reports neither unserved routes nor hops.
         printUnserved(terminal, Objects.requireNonNullElse(all.unserved(), List.of()));
         printHops(terminal, Objects.requireNonNullElse(all.hops(), List.of()));
     }
@@ -114,7 +117,10 @@ final class DiscoveredCommand extends JsonCommand {
         });
     }
 
-    /** From whom, since when, and by which rule; and who has something else there. */
+    /**
+     * Describes a route: the nodes that offer it, since when, its rule, and the nodes that run a different application
+     * under the same name.
+     */
     static String origin(DiscoveredJson.Route route) {
         return "from " + String.join(", ", route.nodes()) + " since "
                 + route.since().truncatedTo(ChronoUnit.SECONDS)

@@ -6,9 +6,9 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.api.DiscoveredJson;
 import org.bolabaden.outrider.api.DiscoveredJson.Written;
 
-/** What services.yaml says and what containers' labels say, side by side. */
+/** Compares the services in services.yaml with those in container labels. */
 record DiscoveredDifferences(DiscoveredJson.Discovered all) {
-    /** Whether both say the same of every host name. */
+    /** Returns whether services.yaml and the labels agree on every host name. */
     boolean isNone() {
         return all.routes().isEmpty() && all.written().stream().allMatch(DiscoveredDifferences::isSame);
     }

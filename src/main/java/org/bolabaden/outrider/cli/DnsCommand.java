@@ -2,7 +2,7 @@ package org.bolabaden.outrider.cli;
 
 import picocli.CommandLine.Command;
 
-/** {@code outrider dns}: this node's own public records. */
+/** {@code outrider dns} groups the commands for this node's public DNS records. */
 @Command(
         name = "dns",
         description = "Shows this node's public DNS records.",

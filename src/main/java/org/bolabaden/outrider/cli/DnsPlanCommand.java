@@ -15,7 +15,7 @@ import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 import picocli.CommandLine.Command;
 
-/** {@code outrider dns plan}: what would be done to the zone now, and why. */
+/** {@code outrider dns plan} shows which records of the zone would be changed now, and why. */
 @Command(
         name = "plan",
         description = {
@@ -38,7 +38,7 @@ final class DnsPlanCommand extends JsonCommand {
         return tell(DnsJson.dns(status), status.isRight(), terminal -> print(terminal, settings, status));
     }
 
-    /** As the sidecar has written it down; what cannot be read drains nothing. */
+    /** Returns whether this node is drained according to the saved drains. Unreadable files count as not drained. */
     private static boolean isDrained(ConfigurationDirectory files, NodeSettings settings) {
         try {
             Drains drains = DrainSourceForCommands.kept(settings);

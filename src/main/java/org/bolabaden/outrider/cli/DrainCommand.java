@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code outrider drain TARGET}: no new sessions for it; those that it has go on. */
+/** {@code outrider drain TARGET} stops new sessions to a node, service or backend. Open sessions continue. */
 @Command(
         name = "drain",
         description = {
@@ -50,7 +50,7 @@ final class DrainCommand extends JsonCommand {
     @Override
     public Integer call() throws Exception {
         Terminal terminal = terminal();
-        Duration patience = DurationText.parse(timeout)
+        Duration waitLimit = DurationText.parse(timeout)
                 .orElseThrow(() -> misused("--timeout is '" + timeout + "', expected a duration such as 60s or 5m"));
         SidecarClient sidecar = sidecar();
         DrainsJson.Drain drain = Json.read(sidecar.put(target.path(), request()), DrainsJson.Drain.class);
@@ -59,7 +59,7 @@ final class DrainCommand extends JsonCommand {
             terminal.say(DrainText.sentence(drain));
         }
         DrainWait.Outcome outcome = wait
-                ? new DrainWait(terminal, sidecar, json()).until(drain, patience)
+                ? new DrainWait(terminal, sidecar, json()).until(drain, waitLimit)
                 : new DrainWait.Outcome(drain, true);
         return tell(outcome.drain(), outcome.done(), said -> {});
     }
@@ -70,7 +70,7 @@ final class DrainCommand extends JsonCommand {
                 .put("reason", reason)
                 .put("for", time)
                 .put("force", force);
-        // A sidecar of an earlier release does not know it.
+        // The field is sent only when set, because a sidecar of an earlier release does not know it.
         return movePrimary ? request.put("move_primary", true) : request;
     }
 }

@@ -12,28 +12,28 @@ import org.bolabaden.outrider.drain.DrainJson;
 import org.bolabaden.outrider.drain.Drains;
 import org.bolabaden.outrider.registry.NodeSettings;
 
-/** What a command that plans holds of drains: the running sidecar's word, else what the state directory keeps. */
+/** Gets the drains for a command that makes a plan: from the running sidecar, or else from the state directory. */
 final class DrainSourceForCommands {
     private DrainSourceForCommands() {}
 
     static Drains ask(SidecarClient sidecar, NodeSettings settings) throws IOException {
-        JsonNode told;
+        JsonNode response;
         try {
-            told = sidecar.get("/api/v1/drains");
+            response = sidecar.get("/api/v1/drains");
         } catch (SidecarClient.NotRunningException | SidecarClient.RefusedException unknown) {
-            // Refused: by a sidecar of a version that drains nothing.
+            // A sidecar that refuses the request is of a release without drains.
             return kept(settings);
         }
         try {
             List<Drain> drains = new ArrayList<>();
-            told.forEach(one -> drains.add(DrainJson.read(one, settings.node())));
+            response.forEach(one -> drains.add(DrainJson.read(one, settings.node())));
             return new Drains(drains);
         } catch (IllegalArgumentException | DateTimeException foreign) {
             throw new IOException("the sidecar told of drains what cannot be read: " + foreign.getMessage(), foreign);
         }
     }
 
-    /** What this node would drain if it were started now. */
+    /** Returns the saved drains that would be in force if the sidecar started now. */
     static Drains kept(NodeSettings settings) throws IOException {
         return DrainFile.in(settings.stateDir()).read(settings.node()).drains().at(Instant.now());
     }

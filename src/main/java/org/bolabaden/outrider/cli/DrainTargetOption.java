@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What {@code drain} and {@code undrain} are about. */
+/** The target argument that {@code drain} and {@code undrain} share. */
 final class DrainTargetOption {
     @Parameters(
             arity = "1",
@@ -18,7 +18,7 @@ final class DrainTargetOption {
         return name;
     }
 
-    /** Where the HTTP interface has it. */
+    /** Returns the API path of the target's drain. */
     String path() {
         return "/api/v1/drains/" + SidecarClient.encode(name)
                 + (kind.isEmpty() ? "" : "?kind=" + SidecarClient.encode(kind));

@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.api.DrainsJson.Drain;
 import org.bolabaden.outrider.api.DrainsJson.DrainThere;
 
-/** Drains in words. */
+/** Formats drains as text. */
 final class DrainText {
     private DrainText() {}
 
-    /** One in a line: what, since when, what for, until when. */
+    /** Describes a drain in one line: its target, start, reason and end. */
     static String sentence(Drain drain) {
         return drain.kind() + " " + drain.target() + " is drained since " + seconds(drain.since())
                 + drain.reason().map(why -> ": " + why).orElse("")
@@ -25,7 +25,7 @@ final class DrainText {
         return time.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** What is left of it in HAProxy. */
+    /** Describes the traffic that the drained target still has in HAProxy. */
     static String left(Drain drain) {
         List<String> serving = drain.serving().orElse(List.of());
         if (!serving.isEmpty()) {
@@ -50,7 +50,7 @@ final class DrainText {
                 + (silent.isEmpty() ? "" : "; not counted, because the sidecar does not answer: " + silent);
     }
 
-    /** On all nodes that answer. */
+    /** Counts the target's open sessions on this node and on all peers that answer. */
     private static long sessions(Drain drain) {
         return drain.sessions().orElse(0L)
                 + drain.peers().stream()
@@ -63,12 +63,15 @@ final class DrainText {
         return drain.peers().stream().filter(which).map(DrainThere::node).collect(Collectors.joining(", "));
     }
 
-    /** Whether nothing of it is left in HAProxy, here and on all nodes that answer, and nothing can come. */
+    /**
+     * Returns whether the target has no session in HAProxy and can get no new one, on this node and on all peers that
+     * answer.
+     */
     static boolean isEmpty(Drain drain) {
         return drain.sessions().isPresent() && isOut(drain);
     }
 
-    /** The same where HAProxy may not be there, or not tell. */
+    /** Like {@link #isEmpty}, but also true if HAProxy is absent or does not report its sessions. */
     static boolean isOut(Drain drain) {
         return drain.serving().orElse(List.of()).isEmpty()
                 && sessions(drain) == 0

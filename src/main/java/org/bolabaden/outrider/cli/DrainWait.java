@@ -6,31 +6,32 @@ import java.util.Optional;
 import org.bolabaden.outrider.api.DrainsJson.Drain;
 
 /**
- * Waits until nothing is left of what is drained, and shows how it falls: in one line on a terminal, else a line a change.
+ * Waits until a drained target has no sessions left, and shows the progress. A terminal gets one line that is updated;
+ * other output gets a line for each change.
  *
- * @param quiet whether only the outcome matters
+ * @param quiet whether to print no progress
  */
 record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
     private static final Duration POLL = Duration.ofMillis(250);
 
     /**
-     * How it ended.
+     * The result of waiting for a drain.
      *
-     * @param drain as it was last seen
-     * @param done whether nothing is left
+     * @param drain the drain as it was last seen
+     * @param done whether no session is left
      */
     record Outcome(Drain drain, boolean done) {}
 
-    /** Waits for as long as that, over a restart of the sidecar too; the drain stays in force in any case. */
-    Outcome until(Drain started, Duration patience) throws IOException, InterruptedException {
+    /** Waits at most for the timeout, even across a restart of the sidecar. The drain stays in force in any case. */
+    Outcome until(Drain started, Duration timeout) throws IOException, InterruptedException {
         long began = System.nanoTime();
         Drain drain = started;
         String left = DrainText.left(drain);
         String shown = "";
         while (!DrainText.isEmpty(drain)) {
             Duration waited = Duration.ofNanos(System.nanoTime() - began);
-            if (waited.compareTo(patience) >= 0) {
-                said(terminal.bad(left + " after " + patience.toSeconds() + " s; the drain stays in force"));
+            if (waited.compareTo(timeout) >= 0) {
+                printResult(terminal.bad(left + " after " + timeout.toSeconds() + " s; the drain stays in force"));
                 return new Outcome(drain, false);
             }
             progress(left, waited, !left.equals(shown));
@@ -39,7 +40,7 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
             try {
                 Optional<Drain> now = find(started);
                 if (now.isEmpty()) {
-                    said(terminal.bad("somebody ended the drain, or its time is over"));
+                    printResult(terminal.bad("somebody ended the drain, or its time is over"));
                     return new Outcome(drain, false);
                 }
                 drain = now.get();
@@ -48,7 +49,7 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
                 left = "the sidecar does not answer";
             }
         }
-        said(terminal.good(left));
+        printResult(terminal.good(left));
         return new Outcome(drain, true);
     }
 
@@ -69,7 +70,7 @@ record DrainWait(Terminal terminal, SidecarClient sidecar, boolean quiet) {
         }
     }
 
-    private void said(String line) {
+    private void printResult(String line) {
         if (!quiet) {
             terminal.say((terminal.colours() ? terminal.anew() : "") + line);
         }

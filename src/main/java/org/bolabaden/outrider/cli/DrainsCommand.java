@@ -5,14 +5,14 @@ import java.util.List;
 import org.bolabaden.outrider.api.DrainsJson;
 import picocli.CommandLine.Command;
 
-/** {@code outrider drains}: what is drained, and the sessions that it still has. */
+/** {@code outrider drains} lists the drains and the sessions that their targets still have. */
 @Command(name = "drains", description = "Lists what is drained, and how many sessions are left.")
 final class DrainsCommand extends JsonCommand {
     @Override
     public Integer call() throws Exception {
-        JsonNode told = sidecar().get("/api/v1/drains");
-        List<DrainsJson.Drain> drains = Json.list(told, DrainsJson.Drain.class);
-        return tell(told, true, terminal -> {
+        JsonNode response = sidecar().get("/api/v1/drains");
+        List<DrainsJson.Drain> drains = Json.list(response, DrainsJson.Drain.class);
+        return tell(response, true, terminal -> {
             drains.forEach(drain -> {
                 terminal.say(DrainText.sentence(drain));
                 terminal.say(terminal.faint("  " + DrainText.left(drain)));

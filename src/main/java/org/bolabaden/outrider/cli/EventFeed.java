@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.bolabaden.outrider.observe.EventLog;
 
 /**
- * The events of a sidecar, each once, in whatever way they are learnt: from its list, which has the last thousand, and from
- * its stream, which has those from now on. When the stream breaks, the list tells what was missed.
+ * Delivers each event of a sidecar once. Events come from the sidecar's list of the last thousand and from its live
+ * stream. When the stream breaks, the missed events are read from the list.
  */
 final class EventFeed {
 
@@ -24,9 +24,9 @@ final class EventFeed {
     private final Set<String> seen = new LinkedHashSet<>();
 
     /**
-     * Of that sidecar.
+     * Creates a feed of the events of the client's sidecar.
      *
-     * @param remarks told once when the sidecar goes, and when it is back
+     * @param remarks is told once when the sidecar stops answering, and once when it is back
      */
     EventFeed(SidecarClient client, Consumer<JsonNode> listener, Consumer<String> remarks) {
         this.client = client;
@@ -34,19 +34,20 @@ final class EventFeed {
         this.remarks = remarks;
     }
 
-    /** Those that it remembers, that many at the most. */
+    /** Delivers the most recent events that the sidecar remembers, up to the limit. */
     void recent(int limit) throws IOException {
         JsonNode all = client.get("/api/v1/events?limit=" + EventLog.REMEMBERED);
         for (int i = 0; i < all.size(); i++) {
-            // The older ones are no news later either.
+            // Events beyond the limit are marked as seen, so that they are not delivered later as new.
             pass(all.get(i), i >= all.size() - limit);
         }
     }
 
-    /** Those that come, until the program ends. */
+    /** Delivers new events until the program ends. */
     void follow() throws InterruptedException {
         while (true) {
-            // What happened between the list and the beginning of the stream is in the list a moment later.
+            // Read the list again a moment later, for events that occurred between the last reading and the start of
+            // the stream.
             Thread.ofVirtual().start(() -> {
                 LockSupport.parkNanos(PAUSE.toNanos());
                 caughtUp();
@@ -59,7 +60,7 @@ final class EventFeed {
         }
     }
 
-    /** Passes on what the stream has; returns why it ended. */
+    /** Delivers the events of the stream, and returns why the stream ended. */
     private String stream() {
         try {
             client.follow("/api/v1/events", event -> pass(event, true));

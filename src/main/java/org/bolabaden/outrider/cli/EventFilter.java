@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which events somebody wants to see, as the HTTP interface shows them.
+ * Selects the events that the user asked for, from the JSON of the API.
  *
- * @param level the least level: {@code info}, {@code warn} or {@code error}
- * @param services empty: all
- * @param events names; empty: all
- * @param since the first moment that counts; empty: all that are remembered
+ * @param level the lowest level to show: {@code info}, {@code warn} or {@code error}
+ * @param services the services to show; empty means all
+ * @param events the event names to show; empty means all
+ * @param since the earliest time to show; empty means all remembered events
  */
 record EventFilter(String level, Set<String> services, Set<String> events, Optional<Instant> since) {
     private static final List<String> LEVELS = List.of("info", "warn", "error");
@@ -32,7 +32,7 @@ record EventFilter(String level, Set<String> services, Set<String> events, Optio
                         .isEmpty();
     }
 
-    /** Whether it leaves anything out. */
+    /** Returns whether the filter excludes any events. */
     boolean isNarrow() {
         return LEVELS.indexOf(level) > 0 || !services.isEmpty() || !events.isEmpty() || since.isPresent();
     }

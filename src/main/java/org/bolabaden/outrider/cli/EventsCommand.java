@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code outrider events}: what happened lately, and with {@code --follow} what happens. */
+/** {@code outrider events} prints recent events, and with {@code --follow} new ones as they occur. */
 @Command(
         name = "events",
         description = "Prints the recent events of this node: for people on a terminal, else as JSON lines.")
@@ -39,7 +39,7 @@ final class EventsCommand extends JsonCommand {
             description = "Only since then: 10m, 2h, or a time such as 2026-11-28T10:00:00Z")
     private @Nullable String since;
 
-    /** The levels as they are typed. */
+    /** The values of {@code --level}, in lower case as the user types them. */
     enum Level {
         info,
         warn,

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.registry.Service;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code outrider explain HOST}: who would serve it, and why. */
+/** {@code outrider explain HOST} shows which backends serve a host name or service, and why. */
 @Command(name = "explain", description = "Says who serves a host name or service on this node, and why.")
 final class ExplainCommand extends JsonCommand {
     @Parameters(arity = "1", paramLabel = "HOST", description = "A service, or a host name with or without a path")
@@ -34,21 +34,21 @@ final class ExplainCommand extends JsonCommand {
     public Integer call() throws Exception {
         LoadedConfiguration configured = LoadedConfiguration.load(files());
         SidecarClient sidecar = new SidecarClient(configured.settings());
-        JsonNode told;
+        JsonNode response;
         Optional<Isolation> isolation = Optional.empty();
         try {
-            told = sidecar.get("/api/v1/services/" + SidecarClient.encode(host));
+            response = sidecar.get("/api/v1/services/" + SidecarClient.encode(host));
             isolation = sidecar.get("/api/v1/status", StatusJson.Status.class).isolation();
         } catch (SidecarClient.NotRunningException notRunning) {
             Service found = HostClaim.find(configured.registry().services().values(), host)
                     .orElseThrow(
                             () -> new IOException(TargetParser.noService(host, configured.registry()), notRunning));
             terminal().remark("no sidecar runs here, so each backend is checked once now:");
-            told = Json.tree(checkNow(configured, found, terminal().err()));
+            response = Json.tree(checkNow(configured, found, terminal().err()));
         }
-        ServiceJson.Service service = Json.read(told, ServiceJson.Service.class);
+        ServiceJson.Service service = Json.read(response, ServiceJson.Service.class);
         Optional<Isolation> cut = isolation;
-        return tell(told, !service.serving().isEmpty(), terminal -> {
+        return tell(response, !service.serving().isEmpty(), terminal -> {
             StatusTable.printIsolation(terminal, cut);
             print(terminal, service);
         });
@@ -104,7 +104,7 @@ final class ExplainCommand extends JsonCommand {
         PrimaryText.explain(terminal, service);
     }
 
-    /** Which rule made the verdict, since when it stands, and by what evidence. */
+    /** Describes a backend's verdict: its status, since when it holds, the rule that made it, and the reason. */
     private static String verdict(ServiceJson.Backend backend) {
         return backend.status() + " since " + StatusTable.since(backend) + " by rule " + backend.rule() + ": "
                 + backend.reason()

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code outrider failovers}: how the last changes of primaries went, step by step. */
+/** {@code outrider failovers} shows the steps of the latest failovers of Redis primaries. */
 @Command(name = "failovers", description = "Lists the last failovers of Redis primaries, with the time of each step.")
 final class FailoversCommand extends JsonCommand {
     @Parameters(arity = "0..1", paramLabel = "SERVICE", description = "Only this service")

@@ -5,7 +5,7 @@ import org.bolabaden.outrider.api.ServiceJson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code outrider forget-primary SERVICE}: has this node follow the Sentinels, whatever it knew before. */
+/** {@code outrider forget-primary SERVICE} makes this node drop its saved primary and follow the Sentinels. */
 @Command(
         name = "forget-primary",
         description = "Forgets this node's saved Redis primary, and follows the one that the Sentinels name now.")

@@ -12,14 +12,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The whole of a terminal, beside what stood there before: the alternate screen. It is given back when the screen is closed
- * or the program ends, Ctrl-C included.
+ * Draws on the terminal's alternate screen. The previous screen is restored when this object is closed or the program
+ * ends, even by Ctrl-C.
  */
 final class FullScreen implements AutoCloseable {
-    // The alternate screen, without a cursor; and back.
+    // These codes switch to the alternate screen and hide the cursor; END undoes both.
     private static final List<String> BEGIN = List.of("?1049h", "?25l");
     private static final List<String> END = List.of("?25h", "?1049l");
-    // Drawn over what is there, each line and what is below cleared behind it: nothing flickers.
+    // To avoid flicker, a frame overwrites the previous one, and then erases the rest of each line and of the screen.
     private static final String HOME = "H";
     private static final String REST_OF_SCREEN = "J";
     private static final Pattern STTY = Pattern.compile("([0-9]{1,5}) ([0-9]{1,5})\\s*");
@@ -33,7 +33,7 @@ final class FullScreen implements AutoCloseable {
     private final Thread atExit;
     private boolean closed;
 
-    /** How many lines there are, and how many columns; at least one each. */
+    /** The size of the terminal window. Both numbers are at least 1. */
     record Size(int lines, int columns) {}
 
     FullScreen(Terminal terminal) {
@@ -43,7 +43,7 @@ final class FullScreen implements AutoCloseable {
         steer(BEGIN);
     }
 
-    /** How large the window is at the moment. */
+    /** Returns the current size of the terminal window, or 24 by 80 if it is unknown. */
     static Size size() {
         try {
             Process stty = new ProcessBuilder("stty", "size")
@@ -68,12 +68,12 @@ final class FullScreen implements AutoCloseable {
         return lines > 0 && columns > 0 ? new Size(lines, columns) : USUAL;
     }
 
-    /** Shows these lines and nothing else, as many as there is room for. Nothing is shown once it was given back. */
+    /** Replaces the screen's content with as many of the lines as fit. Does nothing after the screen was closed. */
     synchronized void show(List<String> lines, Size size) {
         if (closed) {
             return;
         }
-        // The last frame may have ended within a colour.
+        // Reset the colour, because the previous frame may have been cut off inside coloured text.
         StringBuilder text = new StringBuilder(terminal.codes().of(HOME) + terminal.faint(""));
         for (int i = 0; i < Math.min(lines.size(), size.lines()); i++) {
             text.append(i == 0 ? "" : "\r\n")
@@ -84,8 +84,8 @@ final class FullScreen implements AutoCloseable {
     }
 
     /**
-     * The line, broken between words where it can be. The last column stays free: to clear the rest of a full line would clear that one too.
-     * Sequences that colour take no room.
+     * Wraps a line, between words if possible. The last column stays free, because erasing the rest of a full line
+     * would erase that column too. Colour sequences have no width.
      */
     static List<String> wrap(String line, int columns) {
         int room = Math.max(2 * GOES_ON.length(), columns - 1);
@@ -137,7 +137,7 @@ final class FullScreen implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException ending) {
-            // The hook has run or does nothing any more.
+            // The program is already ending, and the shutdown hook has nothing left to restore.
             return;
         }
     }

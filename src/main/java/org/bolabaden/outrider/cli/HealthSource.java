@@ -19,11 +19,11 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 
 /**
- * What a command that plans holds of each backend: the running sidecar's word, and of those that it does not know, or
- * when none runs, that they are healthy.
+ * The health of backends for a command that makes a plan. Verdicts come from the running sidecar. A backend counts as
+ * healthy if the sidecar does not know it, or if no sidecar runs.
  *
- * @param verdicts one for each backend of the registry
- * @param fromSidecar whether a sidecar was asked
+ * @param verdicts a verdict for each backend of the registry
+ * @param fromSidecar whether a sidecar answered
  */
 record HealthSource(Map<BackendId, Verdict> verdicts, boolean fromSidecar) {
     static HealthSource ask(SidecarClient sidecar, Registry registry) throws IOException {
@@ -34,9 +34,9 @@ record HealthSource(Map<BackendId, Verdict> verdicts, boolean fromSidecar) {
         }
     }
 
-    static HealthSource of(Registry registry, Optional<List<ServiceJson.Backend>> told) {
+    static HealthSource of(Registry registry, Optional<List<ServiceJson.Backend>> response) {
         Map<String, Verdict> known = new HashMap<>();
-        told.ifPresent(
+        response.ifPresent(
                 backends -> backends.forEach(row -> known.put(row.service() + "/" + row.backend(), verdict(row))));
         Map<BackendId, Verdict> verdicts = new HashMap<>();
         registry.backends()
@@ -45,15 +45,15 @@ record HealthSource(Map<BackendId, Verdict> verdicts, boolean fromSidecar) {
                         known.getOrDefault(
                                 backend.id().toString(),
                                 verdict(Verdict.Status.UP, "assumed healthy: nobody has checked it"))));
-        return new HealthSource(verdicts, told.isPresent());
+        return new HealthSource(verdicts, response.isPresent());
     }
 
-    /** The plan that this node would make of it now. */
+    /** Returns the plan that this node would make now with this record's verdicts. */
     Plan plan(NodeSettings settings, Registry registry, Drains drains) {
         return plan(settings, registry, verdicts, drains);
     }
 
-    /** The plan that this node would make of these verdicts now. */
+    /** Returns the plan that this node would make now with the given verdicts. */
     static Plan plan(NodeSettings settings, Registry registry, Map<BackendId, Verdict> verdicts, Drains drains) {
         return Planner.plan(
                         1,
@@ -71,14 +71,14 @@ record HealthSource(Map<BackendId, Verdict> verdicts, boolean fromSidecar) {
         return new Verdict(status, Instant.now(), reason, Optional.empty());
     }
 
-    private static Verdict verdict(ServiceJson.Backend told) {
+    private static Verdict verdict(ServiceJson.Backend response) {
         return new Verdict(
                 Stream.of(Verdict.Status.values())
-                        .filter(status -> status.word().equals(told.status()))
+                        .filter(status -> status.word().equals(response.status()))
                         .findFirst()
                         .orElse(Verdict.Status.UNVERIFIED),
                 Instant.now(),
-                told.reason(),
-                told.address().map(InetAddress::ofLiteral));
+                response.reason(),
+                response.address().map(InetAddress::ofLiteral));
     }
 }

@@ -8,7 +8,7 @@ import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** picocli's help and what it says of a wrong argument, whose colours are our own. */
+/** Marks the colours in picocli's help and usage errors as Outrider's own, so that they are not escaped. */
 final class Help {
     private Help() {}
 

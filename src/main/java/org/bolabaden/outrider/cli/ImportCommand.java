@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code outrider import FILE}: what services.yaml would say of containers. */
+/** {@code outrider import FILE} prints a services.yaml for Compose files, proxy files or running containers. */
 @Command(
         name = "import",
         description = {
@@ -59,7 +59,7 @@ final class ImportCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        // As for the sidecar's own socket: a JVM would warn of the memory that Netty takes for speed.
+        // Without this property, a JVM prints a warning when Netty uses sun.misc.Unsafe. SidecarClient sets it too.
         System.setProperty("io.netty.noUnsafe", "true");
         NodeSettings settings = files().settings();
         RunningRouters routers =
@@ -73,7 +73,9 @@ final class ImportCommand extends BaseCommand {
         return FINE;
     }
 
-    /** An empty file is where a shell is about to write what is printed here. */
+    /**
+     * An empty services.yaml counts as missing, because a shell empties the file when the output is redirected to it.
+     */
     private Registry existing(NodeSettings settings) throws IOException, ConfigurationException {
         Path source = settings.source();
         boolean empty = !Files.exists(source) || (Files.isRegularFile(source) && Files.size(source) == 0);

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code outrider incidents}: what went wrong, when, and for how long. */
+/** {@code outrider incidents} lists what went wrong, when, and for how long. */
 @Command(name = "incidents", description = "Lists what went wrong and for how long, what goes on first.")
 final class IncidentsCommand extends JsonCommand {
     @Parameters(arity = "0..1", paramLabel = "SERVICE|NODE", description = "Only this one, with its uptime")
@@ -35,7 +35,7 @@ final class IncidentsCommand extends JsonCommand {
         });
     }
 
-    /** Of the service and of the node with that name. */
+    /** Returns the uptime of the service and of the node that have this name. */
     static List<Uptime> uptime(SidecarClient sidecar, String name) throws IOException {
         HistoryResource.Uptimes all =
                 sidecar.get("/api/v1/uptime?about=" + SidecarClient.encode(name), HistoryResource.Uptimes.class);

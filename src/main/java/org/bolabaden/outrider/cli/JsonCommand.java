@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** A command that tells something: people by a text, or with {@code --json} programs. */
+/** The base of commands that print text, or JSON if {@code --json} is given. */
 @Command
 @RegisterForReflection
 abstract class JsonCommand extends BaseCommand {
@@ -17,19 +17,19 @@ abstract class JsonCommand extends BaseCommand {
     }
 
     /**
-     * Prints it, and returns the exit code.
+     * Prints the result as JSON or as text, and returns the exit code.
      *
-     * @param shown what programs are told
-     * @param people prints the same for people
+     * @param result the value to print as JSON
+     * @param printText prints the same result as text
      */
-    int tell(Object shown, boolean well, Consumer<Terminal> people) {
+    int tell(Object result, boolean healthy, Consumer<Terminal> printText) {
         Terminal terminal = terminal();
         if (json) {
-            terminal.say(Json.tree(shown));
+            terminal.say(Json.tree(result));
         } else {
-            people.accept(terminal);
+            printText.accept(terminal);
         }
         terminal.out().flush();
-        return well ? FINE : UNHEALTHY;
+        return healthy ? FINE : UNHEALTHY;
     }
 }

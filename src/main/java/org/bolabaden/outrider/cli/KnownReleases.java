@@ -15,20 +15,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The releases of the programs beside Outrider that {@code releases.txt} lists as unsafe, and what to say of one that runs.
+ * The HAProxy and Traefik releases that {@code releases.txt} lists as unsafe, and the warning for one that is running.
  *
  * @param asOf the day on which the list was last compared with the advisories
  */
 record KnownReleases(LocalDate asOf, List<Line> lines) {
-    // HAProxy's own builds, those of Docker's image too, end in their commit: 3.2.11-a1b2c3d.
+    // The version of HAProxy's own builds, including its Docker image, ends in a commit: 3.2.11-a1b2c3d.
     private static final Pattern VERSION = Pattern.compile("v?(([0-9]+\\.[0-9]+)(?:\\.[0-9]+)?)(?:-[0-9a-f]{7,}|(.*))");
     private static final Pattern DATE = Pattern.compile("as of ([0-9-]{10})");
     private static final Pattern NUMBER = Pattern.compile("[0-9]+");
 
     /**
-     * A line of releases, such as 3.2, or the updates of a distribution's package, such as 2.6.12-1+deb12.
+     * A release series, such as 3.2, or the updates of a distribution's package, such as 2.6.12-1+deb12.
      *
-     * @param fixed the first of them that has the fix; empty: none has
+     * @param fixed the first release of the series that has the fix; empty if none has it
      */
     record Line(String program, String name, Optional<String> fixed, Optional<String> advisory) {}
 
@@ -55,7 +55,7 @@ record KnownReleases(LocalDate asOf, List<Line> lines) {
         return word.equals("-") ? Optional.empty() : Optional.of(word);
     }
 
-    /** Why that version should not run, and which one should. */
+    /** Returns a warning if the running version is unsafe or too old. The warning names the version to update to. */
     Optional<String> doubt(String program, String running) {
         Matcher parts = VERSION.matcher(running);
         if (!parts.matches()) {
@@ -70,7 +70,7 @@ record KnownReleases(LocalDate asOf, List<Line> lines) {
         }
         boolean packaged = parts.group(3) != null && !parts.group(3).isEmpty();
         String version = packaged ? running : parts.group(1);
-        // The first package of a Debian release has no +deb12 yet.
+        // The first package of a Debian release has no +deb12 suffix yet.
         return known.stream()
                 .filter(line -> packaged
                         ? line.name().startsWith(running + "+") || running.startsWith(line.name() + "u")
@@ -83,7 +83,7 @@ record KnownReleases(LocalDate asOf, List<Line> lines) {
                         + ": update to " + remedy(known, line) + " or newer");
     }
 
-    /** The fix of that line, or of the next line that has one. */
+    /** Returns the fixed release of the unsafe series, or else of the next series that has one. */
     private static String remedy(List<Line> known, Line unsafe) {
         return known.stream()
                 .dropWhile(line -> !line.equals(unsafe))

@@ -48,8 +48,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code outrider lint}: every mistake in the configuration, one a line. What is no mistake but worth knowing is a line that
- * begins with {@code warning:}, on standard error, and changes neither the exit code nor the JSON.
+ * {@code outrider lint} prints every mistake in the configuration, one per line. Advice that is not a mistake goes to
+ * standard error after {@code warning:}, and changes neither the exit code nor the JSON.
  */
 @Command(name = "lint", description = "Checks the configuration files and prints every mistake.")
 final class LintCommand extends JsonCommand {
@@ -92,11 +92,12 @@ final class LintCommand extends JsonCommand {
     }
 
     /**
-     * With discovery it is a mistake that peers cannot ask this node, since no other node would serve its containers. Without, only drains
-     * are lost. {@code outrider run} starts either way.
+     * Reports an API address that peers cannot reach. With discovery this is a mistake, because no other node would
+     * serve this node's containers. Without discovery only drains are not shared, so it is a warning. {@code outrider
+     * run} starts in both cases.
      */
     private List<ConfigurationError> unreachable(Path where, NodeSettings settings, Registry registry) {
-        // A single services.yaml says nothing of a node's settings.
+        // When only a services.yaml is checked, the node's settings are unknown.
         List<String> lines = ListenAdvice.of(settings, registry).filter(any -> Files.isDirectory(where)).stream()
                 .toList();
         if (settings.discovery().isEmpty()) {
@@ -108,7 +109,7 @@ final class LintCommand extends JsonCommand {
                 .toList();
     }
 
-    /** What is wrong with the files that would be rendered, as far as this machine can tell. */
+    /** Returns the mistakes in the files that would be rendered, as far as they can be checked on this machine. */
     private List<ConfigurationError> outputs(Path where, ConfigurationDirectory files, Optional<Registry> fetched)
             throws Exception {
         NodeSettings settings = files.settings();
@@ -131,12 +132,12 @@ final class LintCommand extends JsonCommand {
         warn(NodeAdvice.of(settings, registry));
         warn(UnreadRegistry.of(settings).stream().toList());
         warn(LoginFile.faultsOf(registry.services().values(), settings));
-        Optional<ActualState> haproxy = running(settings);
+        Optional<ActualState> haproxy = runningHaproxy(settings);
         warn(haproxy.map(actual -> CheckAdvice.of(actual, registry.services().values()))
                 .orElse(List.of()));
         warn(OpenToOthers.lines(where, files, settings, registry));
         SecretPaths.of(settings, registry)
-                .forEach((setting, file) -> warn(secret(setting, file).stream()
+                .forEach((setting, file) -> warn(secretWarnings(setting, file).stream()
                         .map(doubt -> setting + ": " + doubt)
                         .toList()));
         warn(files.conflicts().stream()
@@ -152,7 +153,7 @@ final class LintCommand extends JsonCommand {
                 .findFirst()
                 .ifPresent(template -> warn(RateAdvice.of(models.apply(template))));
         warn(discoveryAdvice(settings));
-        warn(releases(haproxy, traefik));
+        warn(releaseWarnings(haproxy, traefik));
         List<Preview> previews = ProxyOutputs.forLint(settings, traefik).preview(templates, models);
         previews.forEach(preview -> warn(preview.held().stream().toList()));
         previews.forEach(preview ->
@@ -163,7 +164,9 @@ final class LintCommand extends JsonCommand {
                 .toList();
     }
 
-    /** The sidecar alone has the key to Traefik's API, and hears the other nodes. */
+    /**
+     * Asks the sidecar for discovery's warnings, because only it has the key to Traefik's API and the peers' routes.
+     */
     private static List<String> discoveryAdvice(NodeSettings settings) {
         if (settings.discovery().isEmpty()) {
             return List.of();
@@ -181,8 +184,8 @@ final class LintCommand extends JsonCommand {
         }
     }
 
-    /** Those that run beside us and should not. */
-    private static List<String> releases(Optional<ActualState> haproxy, RunningTraefik traefik) {
+    /** Returns a warning for the running HAProxy and for the running Traefik if its release is unsafe. */
+    private static List<String> releaseWarnings(Optional<ActualState> haproxy, RunningTraefik traefik) {
         KnownReleases known = KnownReleases.read();
         return Stream.of(
                         haproxy.flatMap(
@@ -196,8 +199,8 @@ final class LintCommand extends JsonCommand {
         lines.forEach(line -> terminal().remark("warning: " + line));
     }
 
-    /** The HAProxy beside us, if it answers at once. */
-    private static Optional<ActualState> running(NodeSettings settings) {
+    /** Returns the state of the local HAProxy, or empty if HAProxy does not answer quickly. */
+    private static Optional<ActualState> runningHaproxy(NodeSettings settings) {
         return settings.haproxy().socket().flatMap(socket -> {
             try {
                 return Optional.of(ActualState.read(new RuntimeSocket(socket, HAPROXY_DEADLINE)));
@@ -207,7 +210,10 @@ final class LintCommand extends JsonCommand {
         });
     }
 
-    /** What lies outside of the configuration may be on the node and not where it is checked. */
+    /**
+     * Returns whether a template can be checked here. A template outside the configuration directory may exist on the
+     * node but not on the machine that runs lint.
+     */
     private boolean isHere(Path where, Template template) {
         Path input = Path.of(template.input());
         Path absolute = where.toAbsolutePath();
@@ -232,7 +238,7 @@ final class LintCommand extends JsonCommand {
                 : new ConfigurationError(output, 1, 1, problem);
     }
 
-    private static List<String> secret(String setting, Path file) {
+    private static List<String> secretWarnings(String setting, Path file) {
         try {
             SecretFile.requireKept(file);
             List<String> doubts = new ArrayList<>(SecretDoubts.of(setting, file));
@@ -241,7 +247,7 @@ final class LintCommand extends JsonCommand {
             }
             return doubts;
         } catch (NoSuchFileException | AccessDeniedException elsewhere) {
-            // Files are checked on other machines and by other users too, who have no secrets.
+            // Lint also runs on other machines and as other users, which have no access to the secrets.
             return List.of();
         } catch (IOException unusable) {
             return unusable.getCause() instanceof AccessDeniedException

@@ -8,10 +8,10 @@ import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 
 /**
- * A command's configuration, loaded whole.
+ * The whole configuration, as a command loads it.
  *
- * @param settings this node's
- * @param registry what all nodes share
+ * @param settings this node's settings
+ * @param registry the services and nodes that all nodes share
  */
 record LoadedConfiguration(NodeSettings settings, Registry registry) {
     static LoadedConfiguration load(ConfigurationDirectory files) throws ConfigurationException {
@@ -19,7 +19,7 @@ record LoadedConfiguration(NodeSettings settings, Registry registry) {
         return new LoadedConfiguration(settings, files.registry(settings)).discovered();
     }
 
-    /** With the services that labels brought, as the sidecar knew them last. */
+    /** Returns this configuration with the services added that the sidecar last discovered in container labels. */
     LoadedConfiguration discovered() {
         return new LoadedConfiguration(
                 settings,

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code outrider notify --test}: whether those who are to be told can be. */
+/** {@code outrider notify} lists the receivers of notifications. {@code --test} sends each a test message. */
 @Command(
         name = "notify",
         description = "Lists who gets notifications. With --test, sends each a test message and prints the answers.")
@@ -65,7 +65,7 @@ final class NotifyCommand extends JsonCommand {
                 .put("kind", receiver.target().kind());
     }
 
-    /** One after the other: who watches his phone sees which one it was. */
+    /** Sends the test messages one at a time, so that a user who watches a phone can tell which receiver delivered. */
     private Map<Receiver, Outcome> deliver(NodeSettings settings, List<Receiver> receivers) throws Exception {
         try (CommandVertx vertx = new CommandVertx()) {
             MessageSender sender = new MessageSender(vertx.vertx());

@@ -22,23 +22,23 @@ import org.bolabaden.outrider.sidecar.ProxyOutputs;
 import org.bolabaden.outrider.traefik.RunningTraefik;
 
 /**
- * What a command makes of the configuration by itself: the plan of this moment and the outputs that follow from it.
+ * The current plan and its output files, computed by a command itself from the configuration.
  *
- * @param configured what the files say, or what was rolled back to
- * @param shrunk why the sidecar would hold the registry; empty: it would take it
- * @param models what templates are filled in with
- * @param traefik what the Traefik beside us has
+ * @param configured the configuration in the files, or the one that was rolled back to
+ * @param shrunk why the sidecar would refuse the registry as a mass removal; empty if it would accept it
+ * @param models the data that fills each template
+ * @param traefik the configuration of the local Traefik
  */
 record OfflinePlan(
         LoadedConfiguration configured,
         Optional<String> shrunk,
         Function<Template, TemplateModel> models,
         RunningTraefik traefik) {
-    // What the outputs would report as events, the command prints as their states.
+    // Events of the outputs are dropped, because the command prints the state of each output instead.
     private static final EventSink QUIET = event -> {};
 
     /**
-     * What the files say, were they taken now.
+     * Makes the plan from the configuration files as they are now.
      *
      * @throws ConfigurationException when the files have mistakes
      */
@@ -53,7 +53,7 @@ record OfflinePlan(
         return of(new LoadedConfiguration(settings, rolledBack.orElse(registry)).discovered(), shrunk);
     }
 
-    /** Why the sidecar would go on with what ran before. */
+    /** Returns why the sidecar would keep its previous registry, if the new one removes too much. */
     static Optional<String> shrunk(NodeSettings settings, Registry registry, RegistryHistory history) {
         return registry.allowShrink()
                 ? Optional.empty()
@@ -65,9 +65,9 @@ record OfflinePlan(
     }
 
     /**
-     * The same, if the sidecar would take it.
+     * Returns this plan if the sidecar would accept its registry.
      *
-     * @throws IOException when the registry would be held
+     * @throws IOException when the registry would be refused as a mass removal
      */
     OfflinePlan believable() throws IOException {
         if (shrunk.isPresent()) {
@@ -105,14 +105,17 @@ record OfflinePlan(
         return new Delivery(this, ProxyOutputs.outputs(configured.settings(), QUIET, traefik), mode);
     }
 
-    /** The rounds of a command's own outputs. */
+    /** Writes the output files in rounds, for a command that runs without a sidecar. */
     record Delivery(OfflinePlan offline, Outputs outputs, Outputs.Mode mode) {
-        /** How they stand after the first one. */
+        /** Runs the first round and returns the state of each output. */
         List<OutputStatus> first() {
             return round(mode);
         }
 
-        /** How they stand once the validate commands that the last round did not wait for have ended. */
+        /**
+         * Waits for the validate commands that are still running, runs another round, and returns the state of each
+         * output.
+         */
         List<OutputStatus> next() {
             outputs.awaitValidation();
             return round(Outputs.Mode.NORMAL);

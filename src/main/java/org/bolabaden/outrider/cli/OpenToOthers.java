@@ -18,14 +18,18 @@ import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 import org.bolabaden.outrider.secret.Permissions;
 import org.bolabaden.outrider.secret.Writers;
 
-/** Looks at this machine for what is open to people who may have no business there: {@link AccessAdvice} says what that is. */
+/**
+ * Checks this machine for files, sockets and listeners that are open to too many users. {@link AccessAdvice} has the
+ * rules.
+ */
 final class OpenToOthers {
     private OpenToOthers() {}
 
     /**
-     * A line each.
+     * Returns one warning for each finding.
      *
-     * @param where what is checked: of a single file, which may lie anywhere, the place is no node's configuration
+     * @param where the directory or file being checked; a single file may lie anywhere, so only sockets are checked for
+     *     it
      */
     static List<String> lines(Path where, ConfigurationDirectory files, NodeSettings settings, Registry registry)
             throws ConfigurationException {
@@ -48,7 +52,10 @@ final class OpenToOthers {
         return Writers.of(Permissions.of(path), Permissions.above(path), trusted);
     }
 
-    /** Those of Outrider, to whom its state belongs, and of who asks. */
+    /**
+     * Returns the trusted groups: Outrider's, which owns the state directory, and that of the user who runs the
+     * command.
+     */
     private static Set<Integer> groups(Path state) {
         Set<Integer> groups = new HashSet<>();
         for (Path of : List.of(state, Path.of("/proc/self"))) {
@@ -57,7 +64,7 @@ final class OpenToOthers {
                     groups.add(group);
                 }
             } catch (IOException | UnsupportedOperationException unknown) {
-                // Then nobody more is trusted.
+                // A group that cannot be determined is not trusted.
             }
         }
         return groups;

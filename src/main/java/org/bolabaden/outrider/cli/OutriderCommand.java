@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The root command: what all others share, and {@code run} when none is named. */
+/** The root command. It has the options that all commands share, and the list of commands. */
 @Command(
         name = "outrider",
         mixinStandardHelpOptions = true,
@@ -63,19 +63,21 @@ public final class OutriderCommand extends BaseCommand {
             description = "Configuration directory (OUTRIDER_CONFIG; default: ${DEFAULT-VALUE})")
     private Path config = Path.of("/etc/bolabaden");
 
-    /** With all commands; or with {@code run} alone when the arguments ask for it, whose first check would wait for the others. */
+    /**
+     * Builds the command line with all commands. For {@code run}, only that command is added, because loading the
+     * others would delay the first health check.
+     */
     public CommandLine line(String... args) {
         CommandLine line = new CommandLine(this);
         (args.length > 0 && args[0].equals("run") ? COMMANDS.subList(0, 1) : COMMANDS).forEach(line::addSubcommand);
         return line;
     }
 
-    /** The configuration directory. */
     Path config() {
         return config;
     }
 
-    /** {@code outrider} alone is {@code outrider run}. */
+    /** Reached only without a command. {@code outrider} alone has already been turned into {@code outrider run}. */
     @Override
     public Integer call() {
         throw misused("no command given");

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.history.Uptime;
 import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.overview.Condition;
 
-/** The verdict and its causes, for a terminal. */
+/** Prints the overall verdict and its causes as text. */
 final class OverviewText {
     private OverviewText() {}
 
@@ -19,7 +19,7 @@ final class OverviewText {
         terminal.say(terminal.strong(signed(terminal, overview.condition(), overview.headline())));
     }
 
-    /** So many of them at the most, with the notes on what is well last; drains are told by themselves. */
+    /** Prints at most {@code most} causes, with notes about healthy things last. Drains are printed separately. */
     static void printCauses(Terminal terminal, OverviewJson overview, int most) {
         List<Cause> causes = overview.causes().stream()
                 .filter(cause -> cause.condition().isBad() || cause.condition() == Condition.WELL)
@@ -47,7 +47,7 @@ final class OverviewText {
         };
     }
 
-    /** In one unit. */
+    /** Formats a duration in a single unit, such as {@code 90s} or {@code 3h}. */
     static String lasting(Duration time) {
         long seconds = Math.max(0, time.toSeconds());
         if (seconds < 7_200) {

@@ -7,14 +7,14 @@ import java.util.List;
 import org.bolabaden.outrider.api.PeerJson;
 import picocli.CommandLine.Command;
 
-/** {@code outrider peers}: the sidecars of the other nodes. */
+/** {@code outrider peers} lists the sidecars of the other nodes. */
 @Command(name = "peers", description = "Lists the sidecars of the other nodes. Exit code 1 if one does not answer.")
 final class PeersCommand extends JsonCommand {
     @Override
     public Integer call() throws Exception {
-        JsonNode told = sidecar().get("/api/v1/peers");
-        List<PeerJson.Peer> peers = Json.list(told, PeerJson.Peer.class);
-        return tell(told, peers.stream().allMatch(PeerJson.Peer::up), terminal -> {
+        JsonNode response = sidecar().get("/api/v1/peers");
+        List<PeerJson.Peer> peers = Json.list(response, PeerJson.Peer.class);
+        return tell(response, peers.stream().allMatch(PeerJson.Peer::up), terminal -> {
             peers.forEach(peer -> print(terminal, peer));
             if (peers.isEmpty()) {
                 terminal.say("no peers: list nodes: in services.yaml, or peers: in watcher.yaml");

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.bolabaden.outrider.render.Preview;
 
-/** Prints what would be written, or how it differs from what is there. */
+/** Prints the files that would be written, or their differences from the files on disk. */
 record PreviewPrinter(Terminal terminal, boolean diff) {
     void print(List<Preview> previews) {
         previews.forEach(this::print);

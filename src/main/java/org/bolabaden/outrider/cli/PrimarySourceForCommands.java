@@ -17,28 +17,28 @@ import org.bolabaden.outrider.sentinel.Primary;
 import org.bolabaden.outrider.sentinel.PrimaryStateFile;
 
 /**
- * What a command that plans knows of primaries: those that the registry names, and of the others what the sidecar decided
- * last, as its own next start does. A file that is written without it would offer no primary at all.
+ * Gets the primaries for a command that makes a plan. They are those that the registry names, or else those that the
+ * sidecar saved last, as at the sidecar's next start. Without them, a rendered file would offer no primary at all.
  */
 final class PrimarySourceForCommands {
     private PrimarySourceForCommands() {}
 
     static Map<ServiceName, Primary> of(Registry registry, Path stateDirectory) {
-        PrimaryStateFile memory = memory(stateDirectory);
+        PrimaryStateFile saved = readSaved(stateDirectory);
         Map<ServiceName, Primary> known = new HashMap<>();
         registry.services()
                 .forEach((name, service) -> service.primary().ifPresent(source -> {
                     Optional<BackendId> backend = source instanceof PrimarySource.Named named
                             ? Optional.of(named.backend())
-                            : memory.primary(name).flatMap(address -> backend(service, address));
-                    // Offered for ever, so that whatever is held of it is newer.
+                            : saved.primary(name).flatMap(address -> backend(service, address));
+                    // The primary is dated at the epoch, so that any verdict on its backend is newer.
                     backend.ifPresent(id -> known.put(
                             name, new Primary.Offered(id, Instant.EPOCH, Optional.empty(), "as the sidecar left it")));
                 }));
         return known;
     }
 
-    private static PrimaryStateFile memory(Path stateDirectory) {
+    private static PrimaryStateFile readSaved(Path stateDirectory) {
         try {
             return PrimaryStateFile.read(PrimaryStateFile.in(stateDirectory));
         } catch (IOException unreadable) {

@@ -7,11 +7,11 @@ import java.util.Optional;
 import org.bolabaden.outrider.api.PrimaryJson;
 import org.bolabaden.outrider.api.ServiceJson.Service;
 
-/** What is known about a service's primary, for people. */
+/** Prints the state of a service's primary as text. */
 final class PrimaryText {
     private PrimaryText() {}
 
-    /** Whether that backend is the primary of its service. */
+    /** Returns whether the backend is the primary of the service. */
     static boolean isPrimary(Service service, String backend) {
         return service.primary()
                 .flatMap(PrimaryJson.Primary::backend)
@@ -19,7 +19,7 @@ final class PrimaryText {
                 .isPresent();
     }
 
-    /** That there is none, and why. Nothing for a service that has one, or needs none. */
+    /** Prints why a service has no primary. Prints nothing if the service has a primary or needs none. */
     static void summary(Terminal terminal, Service service) {
         service.primary()
                 .filter(primary -> !primary.state().equals("offered"))
@@ -27,7 +27,7 @@ final class PrimaryText {
                         primary -> terminal.say(terminal.bad("  primary " + primary.state() + ": " + primary.proof())));
     }
 
-    /** Who it is, what stands behind it, who was asked, and the last failover. */
+    /** Prints the primary, the evidence for it, the answers of Sentinels and servers, and the last failover. */
     static void explain(Terminal terminal, Service service) {
         service.primary().ifPresent(primary -> explain(terminal, primary));
         List<PrimaryJson.Failover> failovers = service.failovers().orElse(List.of());
@@ -74,7 +74,7 @@ final class PrimaryText {
         return server.up() ? terminal.faint(line) : terminal.bad(line);
     }
 
-    /** The steps of a failover, each with its time since the first. */
+    /** Prints the steps of a failover, each with the time since the first step. */
     static void timeline(Terminal terminal, PrimaryJson.Failover failover) {
         terminal.say("failover " + failover.from().orElse("nobody") + " → "
                 + failover.to().orElse("nobody yet") + epoch(failover.epoch()));

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.registry.Registry;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code outrider probe redis-main}: one check now. */
+/** {@code outrider probe SERVICE} checks the backends of a service once, now. */
 @Command(name = "probe", description = "Checks the backends of a service once, now, and prints timings and reasons.")
 final class ProbeCommand extends JsonCommand {
     @Parameters(

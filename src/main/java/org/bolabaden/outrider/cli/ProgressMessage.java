@@ -5,8 +5,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Says on standard error that something goes on, when it takes longer than a second and a person looks. Its line is gone when
- * it ends.
+ * Shows a spinner on standard error while work takes longer than a second, if standard error is a terminal. The line is
+ * erased when the work ends.
  */
 final class ProgressMessage {
     private static final long PATIENCE_MS = 1_000;
@@ -16,9 +16,9 @@ final class ProgressMessage {
     private ProgressMessage() {}
 
     /**
-     * Does it.
+     * Runs the work, and shows the spinner if it takes long.
      *
-     * @param what as in "the sidecar reloads"
+     * @param what the text beside the spinner, such as "the sidecar reloads"
      */
     static <T> T during(Terminal terminal, String what, Callable<T> work) throws Exception {
         if (!terminal.errPeople()) {
@@ -30,7 +30,7 @@ final class ProgressMessage {
             return work.call();
         } finally {
             ended.countDown();
-            // Until its line is gone, so that nothing else stands on it.
+            // Wait until the spinner's line is erased, so that later output does not land on it.
             line.join();
         }
     }

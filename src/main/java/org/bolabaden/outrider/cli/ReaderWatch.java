@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 import jdk.nio.Channels;
 
-/** Ends a command that follows when nobody reads it any more, as after {@code | head -1}, even while it has nothing to write. */
+/**
+ * Ends a command that follows events or status when its output pipe is closed, as after {@code | head -1}, even while
+ * the command has nothing to write.
+ */
 final class ReaderWatch {
     private static final Path OUTPUT = Path.of("/proc/self/fd/1");
     private static final long PAUSE_NANOS = 500_000_000;
@@ -28,14 +31,17 @@ final class ReaderWatch {
         });
     }
 
-    /** False at once where standard output is no pipe that we may open. */
+    /**
+     * Blocks until the reader closes the pipe. Returns false at once if standard output is not a pipe that can be
+     * opened.
+     */
     private static boolean awaitClosedPipe() {
         try {
             if (!Files.readSymbolicLink(OUTPUT).toString().startsWith("pipe:")) {
                 return false;
             }
-            // Opened anew, so that standard output itself goes on blocking. The writing end is ready to read when it
-            // has an error.
+            // The pipe is opened a second time, so that standard output itself stays blocking. A pipe's writing end is
+            // selected as readable when it has an error.
             try (FileOutputStream pipe = new FileOutputStream(OUTPUT.toFile(), true);
                     Selector selector = Selector.open()) {
                 Channels.readWriteSelectableChannel(pipe.getFD(), new ClosedWithItsStream())

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code outrider redeploy NAME -- COMMAND}: a container is replaced, and its visitors do not notice. */
+/** {@code outrider redeploy NAME -- COMMAND} replaces a container while other nodes serve its clients. */
 @Command(
         name = "redeploy",
         customSynopsis = "outrider redeploy [--anyway] [--timeout=TIME] NAME -- COMMAND...",
@@ -85,7 +85,7 @@ final class RedeployCommand extends BaseCommand {
         }
         terminal.err().print("go on? [y/N] ");
         terminal.err().flush();
-        // No more than this line: the rest is the command's.
+        // Read only this line, because the rest of standard input belongs to the command.
         int first = System.in.read();
         for (int next = first; next >= 0 && next != '\n'; ) {
             next = System.in.read();

@@ -12,21 +12,26 @@ import org.bolabaden.outrider.api.DiscoveredJson;
 import org.bolabaden.outrider.api.ServiceJson;
 
 /**
- * What goes away while a container is replaced: the backends of this node behind which it is, of all services that it serves. Pure.
+ * The local backends that are unavailable while a container is replaced, across all services that the container serves.
+ * This class does no I/O.
  *
- * @param services each with a backend on this node
- * @param routers of this node's Traefik that lead to the container; empty: no labels of Traefik bring it
+ * @param services the services, each with a backend on this node
+ * @param routers the routers of the local Traefik that lead to the container; empty if it was not found by Traefik
+ *     labels
  */
 record RedeployTarget(List<ServiceJson.Service> services, List<String> routers) {
     private static final int MOST_SHOWN = 10;
 
-    /** One thing that may be meant, by what people call it. */
+    /** An application or service that the user's name may refer to, with all of its names. */
     private record Candidate(List<String> names, List<ServiceJson.Service> services, List<String> routers) {
         boolean isCalled(String name) {
             return names.stream().anyMatch(name::equalsIgnoreCase);
         }
 
-        /** {@code shop} is {@code shop.example.org}, and {@code shop-web} in Compose's project {@code web}. */
+        /**
+         * Matches a short name: {@code shop} matches {@code shop.example.org}, and {@code shop-web} of the Compose
+         * project {@code web}.
+         */
         boolean begins(String name) {
             String lower = name.toLowerCase(Locale.ROOT);
             return names.stream()
@@ -42,11 +47,11 @@ record RedeployTarget(List<ServiceJson.Service> services, List<String> routers) 
     }
 
     /**
-     * Finds it.
+     * Finds the target that a name refers to.
      *
-     * @param name of a service, an alias, or what Traefik calls the router or the service of a container
-     * @param applications this node's own, as labels bring them
-     * @throws IOException when nothing here is called so, or several things are; the message says what there is
+     * @param name a service, an alias, or Traefik's name for a container's router or service
+     * @param applications this node's applications, as found in container labels
+     * @throws IOException when the name matches nothing on this node, or several things; the message lists the choices
      */
     static RedeployTarget find(
             String name, List<ServiceJson.Service> services, List<DiscoveredJson.Application> applications)
@@ -124,12 +129,12 @@ record RedeployTarget(List<ServiceJson.Service> services, List<String> routers) 
                 .collect(Collectors.joining(", "));
     }
 
-    /** What a drain of that backend is called. */
+    /** Returns the name by which the backend is drained. */
     static String id(ServiceJson.Backend backend) {
         return backend.service() + "/" + backend.backend();
     }
 
-    /** The backends of this node. */
+    /** Returns the target's backends on this node. */
     List<ServiceJson.Backend> backends() {
         return services.stream()
                 .flatMap(service -> service.backends().stream())
@@ -137,7 +142,7 @@ record RedeployTarget(List<ServiceJson.Service> services, List<String> routers) 
                 .toList();
     }
 
-    /** The services that nobody else serves now, so that their visitors would meet nobody. */
+    /** Returns the services that no other node serves now. Their clients would get errors during the replacement. */
     List<String> alone() {
         return services.stream()
                 .filter(service -> service.primary().isEmpty())
@@ -149,7 +154,7 @@ record RedeployTarget(List<ServiceJson.Service> services, List<String> routers) 
                 .toList();
     }
 
-    /** The nodes that serve meanwhile. */
+    /** Returns the other nodes that serve the target's services during the replacement. */
     List<String> others() {
         return services.stream()
                 .flatMap(service -> service.backends().stream())

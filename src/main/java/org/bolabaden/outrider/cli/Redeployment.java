@@ -13,11 +13,17 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.api.DrainsJson.Drain;
 import org.bolabaden.outrider.api.ServiceJson;
 
-/** One replacement of a container, step by step. What it has taken out it gives back, or says how to. */
+/**
+ * Replaces one container: drains it, runs the command, and waits for the new one. At the end it undoes its drains, or
+ * prints how to undo them.
+ */
 final class Redeployment {
-    /** Should this program be killed, the container gets visitors again after that time. */
+    /** The drain expires after this time, so that the container gets clients again even if this program is killed. */
     private static final String LONGEST_DRAIN = "30m";
-    /** Outrider writes Traefik's file at most every 2 s, and Traefik takes a new one at most every 2 s. */
+    /**
+     * The time for a drain to reach Traefik: Outrider writes the file at most every 2 s, and Traefik loads it at most
+     * every 2 s.
+     */
     private static final Duration TRAEFIK_FOLLOWS = Duration.ofSeconds(5);
 
     private static final Duration POLL = Duration.ofMillis(250);
@@ -27,17 +33,17 @@ final class Redeployment {
     private final SidecarClient sidecar;
     private final RedeployTarget target;
     private final ReplacedContainers containers;
-    private final Manner manner;
+    private final Manner options;
     private final String name;
     private final List<String> drained = new ArrayList<>();
     private boolean begun;
 
     /**
-     * How it is done.
+     * The options of a redeployment.
      *
-     * @param anyway whether to go on although somebody will meet nobody
-     * @param throughTraefik whether visitors come through Traefik, by a file of ours
-     * @param limit how long to wait for the new container; its patience also for sessions to end
+     * @param anyway whether to continue although some clients will find no backend
+     * @param throughTraefik whether clients come through Traefik, by a file that Outrider writes
+     * @param limit how long to wait for the new container; its patience also limits the wait for sessions to end
      */
     record Manner(boolean anyway, boolean throughTraefik, WaitLimit limit) {
         Duration patience() {
@@ -45,29 +51,29 @@ final class Redeployment {
         }
     }
 
-    /** Has changed nothing yet. */
-    Redeployment(Terminal terminal, SidecarClient sidecar, ReplacedContainers containers, Manner manner) {
+    /** Prepares the redeployment. Nothing is changed until {@link #run} is called. */
+    Redeployment(Terminal terminal, SidecarClient sidecar, ReplacedContainers containers, Manner options) {
         this.terminal = terminal;
         this.sidecar = sidecar;
         this.containers = containers;
         this.target = containers.target();
-        this.manner = manner;
+        this.options = options;
         this.name = target.services().stream().map(ServiceJson.Service::name).collect(Collectors.joining(", "));
     }
 
-    /** Does it, and returns the exit code. */
+    /** Runs the redeployment and returns the exit code. */
     int run(List<String> command) throws Exception {
         try (TidyEnd end = new TidyEnd()) {
             try {
                 drain();
                 return replace(command);
             } catch (Exception failed) {
-                // The interrupt would end the connections over which the rest is told.
+                // Clear the interrupt, which would close the connections that are still needed to talk to the sidecar.
                 boolean interrupted = Thread.interrupted() || failed instanceof InterruptedException;
                 if (begun) {
-                    sayWhatIsOut("stopped before it was known whether " + name + " answers");
+                    printStillDrained("stopped before it was known whether " + name + " answers");
                 } else {
-                    giveBack();
+                    undrain();
                     terminal.say("stopped; the container is as it was");
                 }
                 if (interrupted && end.isAsked()) {
@@ -106,7 +112,7 @@ final class Redeployment {
                             .put("move_primary", true));
             drained.add(backend);
         } catch (SidecarClient.RefusedException refused) {
-            if (!manner.anyway() || !refused.isConflict()) {
+            if (!options.anyway() || !refused.isConflict()) {
                 throw refused;
             }
             terminal.say(refused.getMessage() + "; going on all the same");
@@ -124,15 +130,15 @@ final class Redeployment {
     }
 
     private boolean awaitEmpty() throws IOException, InterruptedException {
-        long end = System.nanoTime() + manner.patience().toNanos();
+        long end = System.nanoTime() + options.patience().toNanos();
         List<Drain> busy = busy();
         while (!busy.isEmpty() && System.nanoTime() - end < 0) {
             Thread.sleep(POLL);
             busy = busy();
         }
         busy.forEach(drain -> terminal.say(drain.target() + ": " + DrainText.left(drain) + " after "
-                + manner.patience().toSeconds() + " s; going on"));
-        if (manner.throughTraefik()
+                + options.patience().toSeconds() + " s; going on"));
+        if (options.throughTraefik()
                 && target.services().stream()
                         .anyMatch(service -> service.section().equals("http"))) {
             Thread.sleep(TRAEFIK_FOLLOWS);
@@ -157,18 +163,21 @@ final class Redeployment {
             terminal.say(terminal.bad("the command failed with exit code " + exit));
         }
         AnswerWait answer = new AnswerWait(sidecar, target, containers);
-        Optional<Duration> inVain = ProgressMessage.during(
-                terminal, "waiting until " + name + " answers", () -> answer.failsAfter(manner.limit()));
-        if (inVain.isEmpty()) {
-            giveBack();
+        Optional<Duration> failedAfter = ProgressMessage.during(
+                terminal, "waiting until " + name + " answers", () -> answer.failsAfter(options.limit()));
+        if (failedAfter.isEmpty()) {
+            undrain();
             terminal.say(terminal.good(name + " answers" + (drained.isEmpty() ? "" : ", and is back")));
             return exit;
         }
-        sayWhatIsOut(name + " does not answer after " + inVain.get().toSeconds() + " s: " + answer.trouble());
+        printStillDrained(name + " does not answer after " + failedAfter.get().toSeconds() + " s: " + answer.trouble());
         return exit == 0 ? BaseCommand.UNHEALTHY : exit;
     }
 
-    /** Ctrl-C reaches the command too: it may tidy up, and what it says then comes before what we say. */
+    /**
+     * Waits for the command. Ctrl-C reaches the command too, so it gets time to clean up and to print before Outrider
+     * does.
+     */
     private static int exit(Process process) throws InterruptedException {
         try {
             return process.waitFor();
@@ -180,7 +189,7 @@ final class Redeployment {
         }
     }
 
-    private void giveBack() throws IOException {
+    private void undrain() throws IOException {
         for (String one : drained) {
             try {
                 sidecar.delete(path(one));
@@ -190,7 +199,7 @@ final class Redeployment {
         }
     }
 
-    private void sayWhatIsOut(String why) {
+    private void printStillDrained(String why) {
         terminal.say(terminal.bad(why));
         if (!drained.isEmpty()) {
             terminal.say("it stays out on this node, for " + LONGEST_DRAIN + " at the most; when it is well: "

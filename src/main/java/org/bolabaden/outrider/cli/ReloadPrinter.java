@@ -14,19 +14,20 @@ import org.bolabaden.outrider.api.StatusJson.Output;
 import org.bolabaden.outrider.api.StatusJson.RegistryStatus;
 
 /**
- * Prints how the outputs stand after a round: an output a line, those first that no validate command holds up.
+ * Prints the state of each output file after a reload, one per line. Outputs that do not wait for a validate command
+ * come first.
  *
- * @param registry whether a registry that is not as the files say counts as a failure too
+ * @param registry whether it also counts as a failure that the registry in force differs from the files
  */
 record ReloadPrinter(Terminal terminal, boolean json, boolean registry) {
-    // A validate command has 30 s; what is done about its verdict is a matter of a second or two, or of a reload.
+    // A validate command may take 30 s. Acting on its result takes a second or two more, or a proxy's reload.
     private static final Duration LONGEST_CHECK = Duration.ofSeconds(45);
     private static final Duration POLL = Duration.ofMillis(250);
 
     /**
-     * How things stand after a round.
+     * The state of the registry and the outputs after one round of rendering.
      *
-     * @param registry empty: the round was the command's own
+     * @param registry empty if the command rendered without a sidecar
      */
     private record Round(Optional<RegistryStatus> registry, List<Output> outputs) {
         boolean isChecking() {
@@ -38,19 +39,19 @@ record ReloadPrinter(Terminal terminal, boolean json, boolean registry) {
         }
     }
 
-    /** How the outputs stand later, when a validate command may have ended. */
+    /** Gets the state of the outputs again later, when a validate command may have ended. */
     private interface Later {
         Round next() throws IOException;
     }
 
-    /** Of rounds that a command makes itself; the exit code. */
+    /** Prints the outputs that the command writes itself, and returns the exit code. */
     int print(OfflinePlan.Delivery delivery) throws IOException {
         return print(
                 new Round(Optional.empty(), StatusJson.outputs(delivery.first())),
                 () -> new Round(Optional.empty(), StatusJson.outputs(delivery.next())));
     }
 
-    /** Of a round that the sidecar told of; the exit code. */
+    /** Prints the result of a reload by the sidecar, and returns the exit code. */
     int print(StatusJson.Reloaded reloaded, SidecarClient sidecar) throws IOException {
         return print(new Round(Optional.of(reloaded.registry()), reloaded.outputs()), () -> {
             LockSupport.parkNanos(POLL.toNanos());

@@ -7,8 +7,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code outrider render}: brings the proxies' files up to date now, through the sidecar when one runs; or shows what would
- * be written.
+ * {@code outrider render} updates the proxies' files now, through the sidecar if one is running. It can also show what
+ * would be written.
  */
 @Command(
         name = "render",

@@ -15,16 +15,20 @@ import org.bolabaden.outrider.registry.DiscoverySettings;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * The containers that a redeployment is about, and what Docker says of their health. A service's name in Compose does not identify them:
- * many projects have a {@code web}, and another project's sick one must not keep this one drained.
+ * The containers that a redeployment replaces, and their health according to Docker. A Compose service name does not
+ * identify them: many projects have a {@code web}, and an unhealthy one in another project must not keep this one
+ * drained.
  *
- * @param docker empty: the command talks to a Docker on another host
- * @param words the name that was asked for, and the words of the command
+ * @param docker empty if the command talks to a Docker on another host
+ * @param words the name that the user gave, followed by the arguments of the command
  */
 record ReplacedContainers(Optional<DockerApi> docker, RedeployTarget target, List<String> words) {
     private static final String UNIX = "unix://";
 
-    /** The socket of {@code discovery.docker}, or else the one that the {@code docker} command would use. */
+    /**
+     * Returns a client for the socket of {@code discovery.docker}, or else for the one that the {@code docker} command
+     * would use.
+     */
     static Optional<DockerApi> docker(NodeSettings settings, Map<String, String> environment) {
         String host = Optional.ofNullable(environment.get("DOCKER_HOST"))
                 .filter(value -> !value.isEmpty())
@@ -36,7 +40,10 @@ record ReplacedContainers(Optional<DockerApi> docker, RedeployTarget target, Lis
                 .map(DockerApi::new);
     }
 
-    /** One that is starting, or else one that is unhealthy. Empty too if Docker does not answer: then Outrider's checks decide alone. */
+    /**
+     * Returns a container that is starting, or else one that is unhealthy. The result is also empty if Docker does not
+     * answer; Outrider's checks then decide alone.
+     */
     Optional<UnreadyContainer> unready() {
         try {
             return docker.isEmpty()
@@ -53,7 +60,7 @@ record ReplacedContainers(Optional<DockerApi> docker, RedeployTarget target, Lis
         if (words.contains(container.place())) {
             return true;
         }
-        // The backend of a route from labels is Traefik's port, not the container's.
+        // A discovered route is matched by router, because its backend has Traefik's port, not the container's.
         return target.routers().isEmpty()
                 ? hasBackendPort(container)
                 : target.routers().stream().anyMatch(router -> hasRouter(container, router.replaceFirst("@.*", "")));
@@ -68,7 +75,10 @@ record ReplacedContainers(Optional<DockerApi> docker, RedeployTarget target, Lis
                                 .anyMatch(backend -> backend.backend().endsWith(":" + port.published())));
     }
 
-    /** Traefik names the router of a container without such labels after its service and project, or after the container. */
+    /**
+     * Returns whether the router belongs to the container. Without router labels, Traefik names the router after the
+     * Compose service and project, or after the container.
+     */
     private static boolean hasRouter(Container container, String router) {
         String prefix = ("traefik.http.routers." + router + ".").toLowerCase(Locale.ROOT);
         return container.labels().keySet().stream()

@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code outrider rollback}: serves an earlier registry until services.yaml changes, through the sidecar when one runs. The
- * user's files stay as they are: they may be shared with other nodes.
+ * {@code outrider rollback} serves an earlier registry until services.yaml changes, through the sidecar if one is
+ * running. The user's files are not changed, because they may be shared with other nodes.
  */
 @Command(
         name = "rollback",
@@ -51,7 +51,7 @@ final class RollbackCommand extends JsonCommand {
         if (!json()) {
             terminal.say("serving registry " + target + " until services.yaml changes");
         }
-        // That an earlier registry serves is what was asked for: only outputs that are not live count as a failure.
+        // The user asked for an earlier registry, so only outputs that are not live count as a failure.
         ReloadPrinter printer = new ReloadPrinter(terminal, json(), false);
         try {
             SidecarClient sidecar = new SidecarClient(settings);

@@ -17,16 +17,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code outrider run}: the sidecar itself.
+ * {@code outrider run} runs the sidecar.
  *
- * <p>A mistake in watcher.yaml, or in a registry with nothing to fall back on, ends the command with its line and exit code 2.
+ * <p>A mistake in watcher.yaml, or in the registry when there is no earlier one to fall back on, prints one line and
+ * ends the command with exit code 2.
  */
 @Command(name = "run", description = "Runs the sidecar. This is the default command.")
 final class RunCommand extends BaseCommand {
-    // Beyond all that a stop waits for, and within the patience of Docker (10 s).
+    // A stop may take this long: more than all its steps wait for, and less than Docker's 10 s before it kills.
     private static final Duration LONGEST_STOP = Duration.ofSeconds(8);
 
-    // What libraries print there later is an event; what this command says is not.
+    // The original standard error. System.err is later redirected into events, but this command's messages must not be.
     private final PrintStream errors = System.err;
 
     @Option(
@@ -40,25 +41,25 @@ final class RunCommand extends BaseCommand {
         NodeSettings settings = files.settings();
         StateLock lock = StateLock.take(settings.stateDir());
         try {
-            return endingCleanly(errors, asked -> run(files, settings, asked));
+            return endingCleanly(errors, stopRequested -> run(files, settings, stopRequested));
         } finally {
             lock.close();
         }
     }
 
     /**
-     * To Java a signal is an exit with 128 and its number, which systemd, Docker and Kubernetes take for a failure; to a service
-     * it is how it is told that its work is done. The virtual machine goes down only once the work has ended, and then
-     * with 0.
+     * Runs the work so that a stop by signal exits with 0, after the work has ended. By default Java exits with 128
+     * plus the signal's number, which systemd, Docker and Kubernetes treat as a failure, although a signal is the
+     * normal way to stop a service.
      */
     private static int endingCleanly(PrintStream errors, ToIntFunction<BooleanSupplier> work) {
-        AtomicBoolean asked = new AtomicBoolean();
+        AtomicBoolean stopRequested = new AtomicBoolean();
         CountDownLatch ended = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> awaitEnd(errors, asked, ended), "end"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> awaitEnd(errors, stopRequested, ended), "end"));
         try {
-            int exit = work.applyAsInt(asked::get);
-            if (asked.get()) {
-                // Whatever came of it: a start that was asked to stop in its midst has not failed.
+            int exit = work.applyAsInt(stopRequested::get);
+            if (stopRequested.get()) {
+                // Exit with 0 whatever the result: a start that a signal interrupted has not failed.
                 Runtime.getRuntime().halt(FINE);
             }
             return exit;
@@ -67,8 +68,8 @@ final class RunCommand extends BaseCommand {
         }
     }
 
-    private static void awaitEnd(PrintStream errors, AtomicBoolean asked, CountDownLatch ended) {
-        asked.set(true);
+    private static void awaitEnd(PrintStream errors, AtomicBoolean stopRequested, CountDownLatch ended) {
+        stopRequested.set(true);
         try {
             if (!ended.await(LONGEST_STOP.toSeconds(), TimeUnit.SECONDS)) {
                 errors.println("outrider: did not end within " + LONGEST_STOP.toSeconds() + " s, ends now");
@@ -78,12 +79,12 @@ final class RunCommand extends BaseCommand {
         }
     }
 
-    private int run(ConfigurationDirectory files, NodeSettings settings, BooleanSupplier asked) {
+    private int run(ConfigurationDirectory files, NodeSettings settings, BooleanSupplier stopRequested) {
         int[] exit = {FINE};
         BiConsumer<Integer, Throwable> ended = (code, failure) -> {
             exit[0] = failure == null ? code : BAD_USAGE;
-            // Quarkus fails to start in a virtual machine that goes down already.
-            if (failure != null && !asked.getAsBoolean()) {
+            // Quarkus fails to start in a JVM that is already shutting down. That failure is not reported.
+            if (failure != null && !stopRequested.getAsBoolean()) {
                 Throwable root = failure;
                 while (root.getCause() != null) {
                     root = root.getCause();

@@ -5,12 +5,12 @@ import org.bolabaden.outrider.registry.load.SchemaPrinter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code outrider schema services}: the JSON Schema of a file, for editors, or of a line of the event log. */
+/** {@code outrider schema FILE} prints the JSON Schema of a configuration file, for editors, or of an event. */
 @Command(
         name = "schema",
         description = "Prints the JSON Schema of a configuration file, for your editor, or of an event.")
 final class SchemaCommand extends BaseCommand {
-    /** What has one: the files, and a line of the event log. */
+    /** The things that have a schema: the configuration files, and a line of the event log. */
     enum File {
         services,
         watcher,

@@ -12,17 +12,23 @@ import org.bolabaden.outrider.api.ServiceJson.Service;
 import org.bolabaden.outrider.api.StatusJson;
 import org.bolabaden.outrider.overview.Cause;
 
-/** What {@code outrider status} prints without options: the verdict, what is wrong, and one line for all services that are well. */
+/**
+ * The output of {@code outrider status} without options: the verdict, what is wrong, and one line for all services that
+ * are healthy.
+ */
 record ShortStatus(StatusJson.Status status, List<Service> services) {
     private static final String ALL = "'outrider status --all'";
 
-    /** For a pipe or a file, where each line stays whole so that it can be searched. */
+    /** Prints the status to a pipe or a file. Lines are not wrapped, so that they can be searched. */
     void print(Terminal terminal) {
         new StatusTable(status, services).printHead(terminal, StatusTable.MOST_CAUSES);
         printWell(terminal);
     }
 
-    /** For a window: as many causes as it has room for, the worst first. One line stays free for the prompt. */
+    /**
+     * Returns the status for a terminal window, with as many causes as fit, the worst first. One line stays free for
+     * the prompt.
+     */
     List<String> lines(Terminal terminal, FullScreen.Size size) {
         StatusTable table = new StatusTable(status, services);
         List<String> well = terminal.wrapped(this::printWell, size.columns());
@@ -34,7 +40,7 @@ record ShortStatus(StatusJson.Status status, List<Service> services) {
         List<String> lines = new ArrayList<>(head);
         if (head.size() > room) {
             lines.subList(Math.clamp(room - 1L, 1, head.size()), head.size()).clear();
-            // The cut may fall within a colour, which the end of this line's own colour ends too.
+            // The cut may fall inside coloured text. The colour reset at the end of this line ends that colour too.
             lines.add(terminal.faint("…"));
         }
         lines.addAll(well);
@@ -60,7 +66,7 @@ record ShortStatus(StatusJson.Status status, List<Service> services) {
         }
     }
 
-    /** The services that a cause names, though their checks may pass. */
+    /** Returns the services that a cause of trouble names, even if their checks pass. */
     private Set<String> blamed() {
         return status.overview().map(OverviewJson::causes).orElse(List.of()).stream()
                 .filter(cause -> cause.condition().isBad())

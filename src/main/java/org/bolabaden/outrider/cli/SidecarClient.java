@@ -26,16 +26,16 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.secret.SecretFile;
 
 /**
- * Asks the sidecar that runs on this node: over its own socket, which wants no token, since its user and group alone can open
- * it. Where there is none, as with an earlier release, over {@code api.listen}, and a change with the token of {@code
- * api.token_file}.
+ * The client of commands for this node's sidecar. It uses the sidecar's UNIX socket, which needs no token because only
+ * the sidecar's user and group can open it. Without that socket, as with an earlier release, it uses {@code api.listen}
+ * and sends the token of {@code api.token_file} with each change.
  */
 final class SidecarClient {
     private static final int TIMEOUT_MS = 2_000;
     private static final int LONGEST_TOKEN = 4_096;
     private static final int LONGEST_REFUSAL = 4_096;
     private static final int FOLLOW_FOREVER = 0;
-    // A reload is proven before it is answered.
+    // Changes get a long timeout, because the sidecar answers a reload only after it has verified the result.
     private static final int CHANGE_TIMEOUT_MS = 60_000;
 
     private final NodeSettings settings;
@@ -43,11 +43,11 @@ final class SidecarClient {
 
     SidecarClient(NodeSettings settings) {
         this.settings = settings;
-        // Before Netty is first used: a JVM would warn of the memory that it takes for speed, on standard error.
+        // Set before Netty is first used. Otherwise a JVM warns on standard error that Netty uses sun.misc.Unsafe.
         System.setProperty("io.netty.noUnsafe", "true");
     }
 
-    /** Nobody answers where the sidecar should. */
+    /** No sidecar answers at the configured address. */
     static final class NotRunningException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -59,7 +59,7 @@ final class SidecarClient {
         }
     }
 
-    /** What was asked for does not exist, in the sidecar's own words. */
+    /** The sidecar answered with an error status. The message is the sidecar's own explanation. */
     static final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
         private final int status;
@@ -69,21 +69,21 @@ final class SidecarClient {
             this.status = status;
         }
 
-        /** Whether it was not done because of what it would do. */
+        /** Returns whether the sidecar refused the request because of its consequences (status 409). */
         boolean isConflict() {
             return status == HttpResponseStatus.CONFLICT.code();
         }
     }
 
-    /** A question. */
-    private record Question(HttpMethod method, String path, String accept, String content, int timeoutMillis) {
+    /** An HTTP request to the sidecar. */
+    private record Request(HttpMethod method, String path, String accept, String content, int timeoutMillis) {
         boolean changes() {
             return !method.equals(HttpMethod.GET);
         }
     }
 
     JsonNode get(String path) throws IOException {
-        return ask(new Question(HttpMethod.GET, path, "application/json", "", TIMEOUT_MS));
+        return ask(new Request(HttpMethod.GET, path, "application/json", "", TIMEOUT_MS));
     }
 
     <T> T get(String path, Class<T> as) throws IOException {
@@ -94,37 +94,34 @@ final class SidecarClient {
         return Json.list(get(path), of);
     }
 
-    /** Has it read its files again. */
+    /** Asks the sidecar to read its configuration files again. */
     StatusJson.Reloaded reload(String path) throws IOException {
         return Json.read(change(HttpMethod.POST, path, ""), StatusJson.Reloaded.class);
     }
 
-    /** Has it begin something. */
     JsonNode post(String path) throws IOException {
         return change(HttpMethod.POST, path, "");
     }
 
-    /** Puts something there. */
     JsonNode put(String path, JsonNode content) throws IOException {
         return change(HttpMethod.PUT, path, content.toString());
     }
 
-    /** Takes away what is there. */
     void delete(String path) throws IOException {
         change(HttpMethod.DELETE, path, "");
     }
 
     private JsonNode change(HttpMethod method, String path, String content) throws IOException {
-        return ask(new Question(method, path, "application/json", content, CHANGE_TIMEOUT_MS));
+        return ask(new Request(method, path, "application/json", content, CHANGE_TIMEOUT_MS));
     }
 
     static String encode(String segment) {
         return URLEncoder.encode(segment, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** Passes on each server-sent event's JSON, until the sidecar ends the stream. */
+    /** Passes the JSON of each server-sent event to the listener, until the sidecar ends the stream. */
     void follow(String path, Consumer<JsonNode> listener) throws IOException {
-        try (HttpExchange answer = answer(new Question(HttpMethod.GET, path, "text/event-stream", "", FOLLOW_FOREVER));
+        try (HttpExchange answer = answer(new Request(HttpMethod.GET, path, "text/event-stream", "", FOLLOW_FOREVER));
                 BufferedReader in = new BufferedReader(new InputStreamReader(answer, StandardCharsets.UTF_8))) {
             for (String read = in.readLine(); read != null; read = in.readLine()) {
                 if (read.startsWith("data:")) {
@@ -134,26 +131,26 @@ final class SidecarClient {
         }
     }
 
-    private JsonNode ask(Question question) throws IOException {
-        try (HttpExchange answer = answer(question)) {
+    private JsonNode ask(Request request) throws IOException {
+        try (HttpExchange answer = answer(request)) {
             return mapper.readTree(answer);
         }
     }
 
-    /** The answer's body; to be closed. */
-    private HttpExchange answer(Question question) throws IOException {
-        Optional<ByteConnection> own = own(question);
+    /** Sends the request and returns the response body, which the caller must close. */
+    private HttpExchange answer(Request request) throws IOException {
+        Optional<ByteConnection> unix = unixSocket(request);
         Map<String, String> headers =
-                new HashMap<>(Map.of("Host", settings.api().listen().toString(), "Accept", question.accept()));
-        if (question.changes()) {
+                new HashMap<>(Map.of("Host", settings.api().listen().toString(), "Accept", request.accept()));
+        if (request.changes()) {
             headers.put("Content-Type", "application/json");
         }
-        ByteConnection connection = own.isPresent() ? own.get() : tcp(question, headers);
+        ByteConnection connection = unix.isPresent() ? unix.get() : tcp(request, headers);
         HttpExchange exchange = new HttpExchange(connection);
         try {
-            int status = status(exchange, question, headers);
+            int status = status(exchange, request, headers);
             if (HttpStatusClass.valueOf(status) != HttpStatusClass.SUCCESS) {
-                throw refused(status, exchange, own.isPresent());
+                throw refused(status, exchange, unix.isPresent());
             }
             return exchange;
         } catch (IOException | RuntimeException failed) {
@@ -162,50 +159,49 @@ final class SidecarClient {
         }
     }
 
-    private int status(HttpExchange exchange, Question question, Map<String, String> headers) throws IOException {
+    private int status(HttpExchange exchange, Request request, Map<String, String> headers) throws IOException {
         try {
             return exchange.ask(
-                    question.method(),
-                    question.path(),
-                    headers,
-                    question.content().getBytes(StandardCharsets.UTF_8));
+                    request.method(), request.path(), headers, request.content().getBytes(StandardCharsets.UTF_8));
         } catch (IOException silent) {
             throw new NotRunningException(settings.api().listen(), silent);
         }
     }
 
-    private RefusedException refused(int status, HttpExchange body, boolean own) throws IOException {
+    private RefusedException refused(int status, HttpExchange body, boolean unix) throws IOException {
         JsonNode problem = mapper.readTree(body);
         boolean forRights =
                 status == HttpResponseStatus.UNAUTHORIZED.code() || status == HttpResponseStatus.FORBIDDEN.code();
         return new RefusedException(
                 status,
                 PrintableText.line(problem.path("detail").asText("the sidecar answered " + status), LONGEST_REFUSAL)
-                        + (forRights && !own ? remedy() : ""));
+                        + (forRights && !unix ? remedy() : ""));
     }
 
-    /** Over the sidecar's own socket; empty: nobody listens there, or this user may not open it. */
-    private Optional<ByteConnection> own(Question question) {
+    /**
+     * Connects to the sidecar's UNIX socket. Returns empty if no process listens there or this user may not open it.
+     */
+    private Optional<ByteConnection> unixSocket(Request request) {
         return settings.commandSocket().flatMap(socket -> {
             try {
-                return Optional.of(UnixConnection.open(socket, question.timeoutMillis()));
+                return Optional.of(UnixConnection.open(socket, request.timeoutMillis()));
             } catch (IOException notThere) {
                 return Optional.empty();
             }
         });
     }
 
-    private ByteConnection tcp(Question question, Map<String, String> headers) throws IOException {
+    private ByteConnection tcp(Request request, Map<String, String> headers) throws IOException {
         TcpConnection connection;
         try {
-            connection = TcpConnection.open(settings, TIMEOUT_MS, question.timeoutMillis());
+            connection = TcpConnection.open(settings, TIMEOUT_MS, request.timeoutMillis());
         } catch (TcpConnection.UnusableTlsException ours) {
             throw ours;
         } catch (IOException unreachable) {
             throw new NotRunningException(settings.api().listen(), unreachable);
         }
         try {
-            Optional<Path> token = token(question);
+            Optional<Path> token = token(request);
             if (token.isPresent()) {
                 headers.put("Authorization", "Bearer " + token(token.get(), connection));
             }
@@ -216,12 +212,12 @@ final class SidecarClient {
         }
     }
 
-    /** Where the token is that this needs. */
-    private Optional<Path> token(Question question) {
-        if (question.changes()) {
+    /** Returns the file with the token that the request needs, if it needs one. */
+    private Optional<Path> token(Request request) {
+        if (request.changes()) {
             return settings.api().tokenFile();
         }
-        return question.path().startsWith("/health")
+        return request.path().startsWith("/health")
                 ? Optional.empty()
                 : settings.api().readTokenFile();
     }
@@ -239,7 +235,10 @@ final class SidecarClient {
         return token;
     }
 
-    /** What gives this user the right to open the sidecar's own socket; empty: he has it, or there is none. */
+    /**
+     * Returns advice on how this user can get access to the sidecar's UNIX socket. The text is empty if the user has
+     * access or there is no socket.
+     */
     private String remedy() {
         return settings.commandSocket().flatMap(SocketRights::missing).orElse("");
     }

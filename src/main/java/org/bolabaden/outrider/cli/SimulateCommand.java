@@ -24,7 +24,10 @@ import org.bolabaden.outrider.registry.ServiceName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code outrider simulate --down node1}: the plan that this node would make. Nothing is changed. */
+/**
+ * {@code outrider simulate --down node1} shows the plan that this node would make if nodes or backends were down.
+ * Nothing is changed.
+ */
 @Command(
         name = "simulate",
         description = "Shows who would serve each service on this node if others were down. Changes nothing.")

@@ -18,15 +18,15 @@ import org.bolabaden.outrider.sidecar.ProbeDefaults;
 
 /** Checks backends once, all at the same time, without a sidecar. */
 final class SingleCheck {
-    // The longest timeout that a check may have, and room to report.
+    // The wait covers the longest timeout that a check may have, and some time to report the result.
     private static final Duration LONGEST = Duration.ofSeconds(65);
 
     private SingleCheck() {}
 
     /**
-     * The results, in the order given.
+     * Checks the backends and returns the results in the same order.
      *
-     * @throws TimeoutException when a check does not end, which it always should
+     * @throws TimeoutException when a check does not end, which should never happen
      */
     static Map<Backend, ProbeResult> check(LoadedConfiguration configured, List<Backend> backends, PrintWriter err)
             throws InterruptedException, ExecutionException, TimeoutException {

@@ -7,16 +7,19 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Who may open the sidecar's own socket. */
+/** Explains who may open the sidecar's UNIX socket. */
 final class SocketRights {
     private SocketRights() {}
 
-    /** What a user may do who cannot open it, as the end of a sentence; empty: he can, or it is not there. */
+    /**
+     * Returns advice for a user who cannot open the socket, as the end of a sentence. It is empty if the user can open
+     * the socket or the socket does not exist.
+     */
     static Optional<String> missing(Path socket) {
         if (Files.notExists(socket) || Files.isWritable(socket)) {
             return Optional.empty();
         }
-        // Where its directory lets nobody else in, that is all that can be seen of it.
+        // If the socket's directory is closed to this user, only the directory's group can be read.
         return Stream.of(socket, socket.toAbsolutePath().getParent())
                 .flatMap(file -> group(file).stream())
                 .findFirst()

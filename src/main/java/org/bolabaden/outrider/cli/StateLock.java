@@ -11,8 +11,8 @@ import org.bolabaden.outrider.files.DurableDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a second sidecar off a state directory. The kernel lets go of the lock when the process ends, in whatever way,
- * so a file that is left behind locks nobody out.
+ * Keeps a second sidecar from using a state directory. The kernel releases the lock however the process ends, so a
+ * leftover lock file blocks nothing.
  */
 final class StateLock implements AutoCloseable {
     private static final String FILE = "lock";
@@ -24,10 +24,10 @@ final class StateLock implements AutoCloseable {
     }
 
     /**
-     * Takes the lock. A directory that cannot be written is no reason not to start: nothing can be kept there then, which
-     * is reported by those who try.
+     * Takes the lock. A directory that cannot be written does not prevent the start: no state can be saved then, and
+     * the stages that try will report it.
      *
-     * @throws IOException when another process has it; names the directory and that process
+     * @throws IOException when another process holds the lock; the message names the directory and that process
      */
     static StateLock take(Path directory) throws IOException {
         FileChannel channel;
@@ -48,17 +48,17 @@ final class StateLock implements AutoCloseable {
             throw new IOException("another sidecar" + (other.isEmpty() ? "" : ", process " + other + ",") + " uses "
                     + directory + "; stop it, or give this one a state_dir of its own");
         }
-        sign(channel);
+        writePid(channel);
         return new StateLock(channel);
     }
 
-    private static void sign(FileChannel channel) {
+    private static void writePid(FileChannel channel) {
         try {
             channel.truncate(0);
             channel.write(
                     ByteBuffer.wrap(Long.toString(ProcessHandle.current().pid()).getBytes(StandardCharsets.US_ASCII)));
         } catch (IOException full) {
-            // The lock is ours all the same; whoever else tries is told that there is another, and not which.
+            // The lock is held even without the process id in the file. A second sidecar just cannot name this one.
             assert channel.isOpen();
         }
     }

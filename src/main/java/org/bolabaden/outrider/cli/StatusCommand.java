@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code outrider status}: what the sidecar on this node sees and does. */
+/** {@code outrider status} shows what the sidecar on this node sees and does. */
 @Command(name = "status", description = "Shows whether all is well, and what is wrong, as this node sees it.")
 final class StatusCommand extends JsonCommand {
     private static final long REFRESH_MS = 1_000;
@@ -66,7 +66,7 @@ final class StatusCommand extends JsonCommand {
         return exit;
     }
 
-    // Docker keeps exit code 2 for itself: whatever is wrong is 1 here.
+    // Docker reserves exit code 2 of a health check, so every failure exits with 1 here.
     private int live(Terminal terminal, SidecarClient client) {
         try {
             JsonNode health = client.get("/health/live");
@@ -111,14 +111,14 @@ final class StatusCommand extends JsonCommand {
         if (service != null) {
             return show(client, named(client, service));
         }
-        JsonNode told = client.get("/api/v1/status");
-        StatusJson.Status status = Json.read(told, StatusJson.Status.class);
+        JsonNode response = client.get("/api/v1/status");
+        StatusJson.Status status = Json.read(response, StatusJson.Status.class);
         List<ServiceJson.Service> services =
                 json() ? List.of() : client.list("/api/v1/services", ServiceJson.Service.class);
         // An earlier release names no causes, so only its table shows what is wrong.
         boolean table = all || failed || watch || status.overview().isEmpty();
         return tell(
-                told,
+                response,
                 status.status().equals("ok"),
                 table
                         ? wrapping(new StatusTable(
@@ -126,7 +126,7 @@ final class StatusCommand extends JsonCommand {
                         : fitting(new ShortStatus(status, services)));
     }
 
-    /** On a terminal, breaks long lines between words. */
+    /** Wraps long lines between words if the output is a terminal. */
     private static Consumer<Terminal> wrapping(Consumer<Terminal> printing) {
         return terminal -> {
             if (terminal.people()) {

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.api.StatusJson;
 import org.bolabaden.outrider.health.Isolation;
 import org.bolabaden.outrider.observe.Traffic;
 
-/** The status as a table for people: a line a backend, under its service. */
+/** Prints the status as a table, with one line for each backend under its service. */
 final class StatusTable {
     static final int MOST_CAUSES = 10;
     private static final String HEADING = "SERVICE, BACKEND";
@@ -33,7 +33,9 @@ final class StatusTable {
         row = "%-" + widest + "s  %-10s %-5s %6s %9s %4s  %s";
     }
 
-    /** Those that nobody serves, then those with trouble; else in the order of the registry. */
+    /**
+     * Returns the services that are down, then those with trouble, then the rest, each group in the registry's order.
+     */
     List<Service> services() {
         return services;
     }
@@ -65,7 +67,7 @@ final class StatusTable {
         terminal.say(terminal.faint(row.formatted(HEADING, "HEALTH", "STATE", "WEIGHT", "CHECK", "FOR", "WHY")));
     }
 
-    /** The verdict, what holds of the node, and so many causes. */
+    /** Prints the overall verdict, the state of the node, and at most the given number of causes. */
     void printHead(Terminal terminal, int causes) {
         status.overview().ifPresent(overview -> OverviewText.printHeadline(terminal, overview));
         PrintWriter out = terminal.out();
@@ -98,7 +100,7 @@ final class StatusTable {
                                 "an earlier release of Outrider runs, which names no causes: restart it, or see 'outrider status --json'"));
     }
 
-    /** Prints that the node seems cut off. */
+    /** Prints a warning if the node seems to be cut off from the network. */
     static void printIsolation(Terminal terminal, Optional<Isolation> isolation) {
         isolation.ifPresent(cut ->
                 terminal.say(terminal.bad("this node seems cut off since " + cut.since() + ": " + cut.reason())));
@@ -118,7 +120,7 @@ final class StatusTable {
         return counts.healthy() + "/" + counts.total();
     }
 
-    /** A service, and a line for each of its backends. */
+    /** Prints a service, and a line for each of its backends. */
     void printService(Terminal terminal, Service service) {
         String name = service.name() + service.port().map(port -> ":" + port).orElse("");
         terminal.say((service.serving().isEmpty() ? terminal.bad(name + down(service)) : terminal.strong(name))
@@ -164,33 +166,36 @@ final class StatusTable {
         return isTrouble(backend) ? terminal.bad(row) : backend.serving() ? terminal.good(row) : row;
     }
 
-    /** That nobody serves it, and why, as the end of a sentence. */
+    /** Returns the end of a sentence that says that the service is down, and why. */
     static String down(Service service) {
         return " is down: " + (service.healthy() == 0 ? "no healthy backend" : "no backend takes new sessions");
     }
 
-    /** What holds of a service as a whole, a line each, when there is something to say. */
+    /** Prints a line if the service is in panic mode, and another if its events are muted. */
     static void printNotes(Terminal terminal, Optional<String> panic, Optional<String> muted) {
         panic.ifPresent(
                 why -> terminal.say(terminal.bad("  panic: " + why + "; backends that are down get sessions too")));
         muted.ifPresent(why -> terminal.say(terminal.faint("  events muted: " + why)));
     }
 
-    /** Whom the proxy has taken out is out, whatever we think of him. */
+    /**
+     * Returns the reason for a backend's state. If the proxy has taken the backend out, that overrides Outrider's
+     * verdict.
+     */
     private static String reason(Backend backend) {
         return backend.out()
                 .map(proxy -> proxy.reason() + "; by our own checks it is " + backend.status())
                 .orElseGet(() -> backend.reason() + special(backend));
     }
 
-    /** Why the plan does not simply follow the verdict. */
+    /** Returns the plan's reason if the backend's state or weight differs from what its verdict alone would give. */
     private static String special(Backend backend) {
         boolean ready = backend.state().equals("ready");
         boolean whole = backend.weight() == backend.fullWeight();
         return backend.up() == ready && (!ready || whole) ? "" : "; " + backend.planReason();
     }
 
-    /** How long ago the verdict came to its status. */
+    /** Returns how long the backend has had its current status. */
     static String since(Backend backend) {
         return backend.since()
                 .map(since -> OverviewText.lasting(Duration.between(since, Instant.now())))

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.api.ServiceJson;
 import org.bolabaden.outrider.api.StatusJson;
 import org.jspecify.annotations.Nullable;
 
-/** {@code status --watch} on a terminal: the whole window, drawn anew each second. */
+/** Runs {@code status --watch} on a terminal, and redraws the whole window every second. */
 final class StatusWatch {
     private static final long REFRESH_MS = 1_000;
 
@@ -23,19 +23,19 @@ final class StatusWatch {
         this.client = client;
     }
 
-    /** Goes on until the thread is interrupted or the program ended. */
+    /** Redraws the status until the thread is interrupted or the program ends. */
     void run() throws InterruptedException {
         try (FullScreen screen = new FullScreen(terminal)) {
             while (true) {
                 FullScreen.Size size = FullScreen.size();
-                screen.show(look(size), size);
+                screen.show(frame(size), size);
                 Thread.sleep(REFRESH_MS);
             }
         }
     }
 
-    private List<String> look(FullScreen.Size size) {
-        String gone = "";
+    private List<String> frame(FullScreen.Size size) {
+        String failure = "";
         try {
             last = new WatchedStatus(
                     client.get("/api/v1/status", StatusJson.Status.class),
@@ -44,12 +44,12 @@ final class StatusWatch {
                             .toList(),
                     Instant.now());
         } catch (IOException failed) {
-            gone = String.valueOf(failed.getMessage());
+            failure = String.valueOf(failed.getMessage());
         }
         WatchedStatus shown = last;
-        String why = gone;
+        String why = failure;
         return shown == null
                 ? terminal.wrapped(into -> into.say(terminal.bad(why)), size.columns())
-                : shown.lines(terminal, size, gone, Instant.now());
+                : shown.lines(terminal, size, failure, Instant.now());
     }
 }

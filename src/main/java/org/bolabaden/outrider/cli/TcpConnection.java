@@ -11,7 +11,7 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.tls.PemFiles;
 import org.bolabaden.outrider.tls.SidecarTls;
 
-/** Over {@code api.listen}, by TLS where the sidecar speaks it. */
+/** A connection to the sidecar over {@code api.listen}, with TLS if the sidecar uses it. */
 final class TcpConnection implements ByteConnection {
     private final Socket socket;
 
@@ -20,9 +20,9 @@ final class TcpConnection implements ByteConnection {
     }
 
     /**
-     * Connects.
+     * Connects to the sidecar.
      *
-     * @param timeoutMillis how long to wait for each piece of the answer; 0: for ever
+     * @param timeoutMillis how long to wait for each piece of the response; 0 means no limit
      */
     static TcpConnection open(NodeSettings settings, int connectMillis, int timeoutMillis) throws IOException {
         Endpoint listen = settings.api().listen();
@@ -41,8 +41,8 @@ final class TcpConnection implements ByteConnection {
         }
     }
 
-    // No name is looked for in its certificate: the very one was compared, or its authority is ours, and the address is
-    // that of this node.
+    // The host name in the certificate is not verified. Either the exact certificate is compared, or it is signed by
+    // the fleet's CA, and the address is this node's own.
     private static Socket secured(NodeSettings settings, NodeSettings.ApiTls tls, Socket plain) throws IOException {
         SSLSocketFactory factory;
         try {
@@ -56,7 +56,7 @@ final class TcpConnection implements ByteConnection {
         return socket;
     }
 
-    /** A file of this node's own is why there is no connection, and not who is called. */
+    /** The connection failed because of a TLS file on this node, not because of the sidecar. */
     static final class UnusableTlsException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -65,7 +65,7 @@ final class TcpConnection implements ByteConnection {
         }
     }
 
-    /** Who was reached. */
+    /** Returns the address that the connection reached. */
     InetSocketAddress remote() {
         return (InetSocketAddress) socket.getRemoteSocketAddress();
     }

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Where a command writes, and whether a person reads it.
+ * The output streams of a command, and whether they are terminals.
  *
  * @param out standard output
  * @param err standard error
  * @param people whether standard output is a terminal
  * @param errPeople whether standard error is a terminal
  * @param colours whether to colour: on a terminal, unless NO_COLOR is set
- * @param codes by which a terminal is steered
+ * @param codes the control sequences for the terminal
  */
 record Terminal(
         PrintWriter out, PrintWriter err, boolean people, boolean errPeople, boolean colours, ControlCodes codes) {
@@ -38,13 +38,14 @@ record Terminal(
                 out instanceof CommandOutput ours ? ours.codes() : ControlCodes.PLAIN);
     }
 
-    /** For a command that passes on what another one writes: it speaks on standard error. */
+    /**
+     * Returns a terminal that writes to standard error, for a command that leaves standard output to another program.
+     */
     Terminal aside() {
         return new Terminal(err, err, errPeople, errPeople, errPeople && !noColour(), codes);
     }
 
-    // System.console() tells of standard input and output together, and not the same in every Java; Linux tells
-    // exactly.
+    // Asks Linux, because System.console() covers standard input and output together and differs between Java versions.
     static boolean isTerminal(int descriptor) {
         try {
             String output = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
@@ -60,7 +61,7 @@ record Terminal(
         return wish != null && !wish.isEmpty();
     }
 
-    /** What that prints, as lines that fit into so many columns. */
+    /** Captures the output of {@code printing}, and returns it wrapped to the given number of columns. */
     List<String> wrapped(Consumer<Terminal> printing, int columns) {
         StringWriter text = new StringWriter();
         try (PrintWriter into = new PrintWriter(text)) {
@@ -72,17 +73,17 @@ record Terminal(
                 .toList();
     }
 
-    /** A line of what was asked for. */
+    /** Prints a line of the command's result on standard output. */
     void say(Object line) {
         out.println(line);
     }
 
-    /** A line beside it, on standard error. */
+    /** Prints a warning or a note on standard error. */
     void remark(@Nullable Object line) {
         err.println(line);
     }
 
-    /** Prints what is in a file, or shall be: exactly, unless a person reads it. */
+    /** Prints the content of a file. Hidden characters are escaped only if the output is a terminal. */
     void print(String content) {
         if (!people && out instanceof CommandOutput ours) {
             ours.exactly(content);
@@ -91,7 +92,7 @@ record Terminal(
         }
     }
 
-    /** Takes away what the line has, and begins it anew. */
+    /** Returns the control sequence that erases the current line and moves to its start. */
     String anew() {
         return "\r" + codes.of(ControlCodes.REST_OF_LINE);
     }

@@ -5,8 +5,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has Ctrl-C wait for work that leaves something behind: it interrupts the thread that made this, and the program ends once that
- * has closed it.
+ * Delays the exit on Ctrl-C until work has cleaned up. The signal interrupts the thread that created this object, and
+ * the program ends once that thread has closed it.
  */
 final class TidyEnd implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -30,7 +30,7 @@ final class TidyEnd implements AutoCloseable {
         }
     }
 
-    /** Whether the program ends. */
+    /** Returns whether the program was asked to stop. */
     boolean isAsked() {
         return asked;
     }
@@ -42,7 +42,7 @@ final class TidyEnd implements AutoCloseable {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException endsNow) {
-                // It finds that the work has ended.
+                // The shutdown has just begun. The hook will find that the work has ended.
                 return;
             }
         }

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.process.SocketOwners;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * Who may be sent a token without TLS: only who has it, or could read it, anyway. Any user may listen on the sidecar's port
- * while it is down.
+ * Decides whether a token may be sent without TLS. The listening process must belong to a user who could read the token
+ * anyway, because any user can listen on the sidecar's port while the sidecar is down.
  */
 final class TokenReceiver {
     private static final int ROOT = 0;
@@ -21,10 +21,10 @@ final class TokenReceiver {
     private TokenReceiver() {}
 
     /**
-     * Returns when whoever listens there may have it: root, this very user, the token's owner, or the owner of the state
-     * directory, as whom the sidecar runs.
+     * Returns normally if the listener runs as a trusted user: root, the current user, the token file's owner, or the
+     * owner of the state directory, which is the sidecar's user.
      *
-     * @throws IOException says who listens there, and what to do
+     * @throws IOException otherwise; the message names the listening user and the remedy
      */
     static void require(InetSocketAddress reached, Path token, NodeSettings settings) throws IOException {
         Set<Integer> listeners = SocketOwners.read(reached.getPort()).listeners(reached);
@@ -37,12 +37,12 @@ final class TokenReceiver {
         if (listeners.isEmpty() || !trusted.containsAll(listeners)) {
             throw new IOException("the token of " + token + " is not sent to "
                     + settings.api().listen() + ": "
-                    + words(listeners) + "; start the sidecar, run this command as its user or as root, or set"
+                    + describe(listeners) + "; start the sidecar, run this command as its user or as root, or set"
                     + " api.tls");
         }
     }
 
-    private static String words(Set<Integer> listeners) {
+    private static String describe(Set<Integer> listeners) {
         return listeners.isEmpty()
                 ? "nobody on this machine listens there"
                 : "the program that listens there runs as user "

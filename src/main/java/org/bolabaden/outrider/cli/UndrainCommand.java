@@ -4,7 +4,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code outrider undrain TARGET}: gives it sessions again. */
+/** {@code outrider undrain TARGET} ends a drain, so that the target gets new sessions again. */
 @Command(name = "undrain", description = "Ends a drain: the node, service or backend gets new sessions again.")
 final class UndrainCommand extends JsonCommand {
     @Mixin

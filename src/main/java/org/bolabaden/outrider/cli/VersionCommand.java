@@ -6,7 +6,7 @@ import org.bolabaden.outrider.process.Build;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 
-/** {@code outrider version}. */
+/** {@code outrider version} prints the version and the runtime. */
 @Command(name = "version", description = "Prints the version, and whether it runs natively or on Java.")
 final class VersionCommand extends JsonCommand {
     @Override
@@ -22,7 +22,7 @@ final class VersionCommand extends JsonCommand {
         return Build.IS_NATIVE ? "native" : "JVM " + Runtime.version().feature();
     }
 
-    /** For {@code --version}. */
+    /** Supplies the text of {@code --version}. */
     static final class Provider implements IVersionProvider {
         @Override
         public String[] getVersion() {

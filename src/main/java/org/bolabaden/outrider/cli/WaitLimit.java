@@ -10,10 +10,13 @@ import java.time.Duration;
  * @param total what is left of the time for any container
  */
 record WaitLimit(Duration patience, Duration total) {
-    /** Without {@code --timeout}. It ends well before the drain does, also for a container that restarts again and again. */
+    /**
+     * The limit without {@code --timeout}. It runs out well before the drain expires, even for a container that keeps
+     * restarting.
+     */
     static final WaitLimit USUAL = new WaitLimit(Duration.ofSeconds(60), Duration.ofMinutes(15));
 
-    /** With {@code --timeout}, which holds whatever Docker says. */
+    /** Returns the limit for {@code --timeout}, which applies even while Docker calls the container starting. */
     static WaitLimit of(Duration timeout) {
         return new WaitLimit(timeout, timeout);
     }

@@ -8,25 +8,26 @@ import org.bolabaden.outrider.api.ServiceJson.Service;
 import org.bolabaden.outrider.api.StatusJson;
 
 /**
- * What {@code status --watch} shows: as much of the status as a window has room for, the troubles first.
+ * One frame of {@code status --watch}: as much of the status as fits into the window, problems first.
  *
- * @param at when that was so
+ * @param at when the status was fetched
  */
 record WatchedStatus(StatusJson.Status status, List<Service> services, Instant at) {
-    // A cause takes three or four, and the services need some too.
+    // One cause is shown for this many lines of the window: a cause takes three or four, and the services need the
+    // rest.
     private static final int LINES_FOR_A_CAUSE = 7;
 
     /**
-     * The lines.
+     * Returns the lines of the frame.
      *
-     * @param gone why the sidecar cannot be asked any more; empty: it can
+     * @param failure why the sidecar no longer answers; empty if it answers
      */
-    List<String> lines(Terminal terminal, FullScreen.Size size, String gone, Instant now) {
+    List<String> lines(Terminal terminal, FullScreen.Size size, String failure, Instant now) {
         List<String> lines = new ArrayList<>();
-        if (!gone.isEmpty()) {
+        if (!failure.isEmpty()) {
             lines.addAll(terminal.wrapped(
                     into -> into.say(terminal.bad(
-                            "as it was " + Duration.between(at, now).toSeconds() + " s ago: " + gone)),
+                            "as it was " + Duration.between(at, now).toSeconds() + " s ago: " + failure)),
                     size.columns()));
         }
         StatusTable table = new StatusTable(status, services);
@@ -49,11 +50,11 @@ record WatchedStatus(StatusJson.Status status, List<Service> services, Instant a
         return lines;
     }
 
-    /** As many lines of the next service as there is room for, and how many services are not shown whole. */
+    /** Adds as many lines of the next service as fit, and a count of the services that are not shown in full. */
     private static List<String> cut(
             List<String> lines, List<String> block, int left, FullScreen.Size size, Terminal terminal) {
         int room = Math.max(0, size.lines() - 1 - lines.size());
-        // Its name alone says nothing.
+        // A service's name without any backend is useless, so show at least two lines or none.
         int shown = room >= 2 ? Math.min(room, block.size()) : 0;
         List<String> all = new ArrayList<>(lines.subList(0, Math.min(lines.size(), Math.max(0, size.lines() - 1))));
         all.addAll(block.subList(0, shown));

@@ -10,19 +10,22 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.observe.Event;
 
-/** A message as alerts: a problem fires until it is over, or is not sent again; news fire for five minutes. */
+/**
+ * Formats a message as Alertmanager alerts. A problem fires until it is over or no longer repeated. A one-off event
+ * fires for five minutes.
+ */
 public final class AlertmanagerBody {
     private static final Duration NEWS = Duration.ofMinutes(5);
     private static final Duration FOR_GOOD = Duration.ofDays(365);
-    // As Prometheus has it.
+    // An alert expires after this many missed repeats, as in Prometheus.
     private static final int MISSED_REPEATS = 4;
 
     private AlertmanagerBody() {}
 
     /**
-     * The body.
+     * Returns the request body for Alertmanager.
      *
-     * @param repeatAfter when what is still bad is sent again; zero: never
+     * @param repeatAfter how often an open problem is sent again; zero for never
      */
     public static String of(Message message, Duration repeatAfter) {
         ArrayNode alerts = JsonNodeFactory.instance.arrayNode();
@@ -53,7 +56,7 @@ public final class AlertmanagerBody {
                             line.level(),
                             repeatAfter.isZero() ? FOR_GOOD : repeatAfter.multipliedBy(MISSED_REPEATS));
                 case NEWS -> add(alerts, message, line, line.level(), NEWS);
-                // One that got worse has fired with each severity.
+                // Resolve the alert at every severity, because a problem that got worse has fired with each of them.
                 case OVER ->
                     EnumSet.range(Event.Level.INFO, line.level())
                             .forEach(level -> add(alerts, message, line, level, Duration.ZERO));
@@ -64,7 +67,7 @@ public final class AlertmanagerBody {
     }
 
     private static void add(ArrayNode alerts, Message message, MessageLine line, Event.Level level, Duration lasts) {
-        // Its labels are what an alert is known by, so they stay the same while the events of a problem change.
+        // Alertmanager identifies an alert by its labels, so they must stay the same while a problem's events change.
         ProblemKey key = ProblemKey.of(new Event(
                 level,
                 line.event(),

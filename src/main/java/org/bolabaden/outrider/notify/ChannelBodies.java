@@ -5,10 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.stream.Stream;
 
-/** A message for the services that take little more than a text. In each form it stays text: nothing in it is markup. */
+/**
+ * Formats a message for the services that take little more than text. In every format, nothing in the message is
+ * interpreted as markup.
+ */
 public final class ChannelBodies {
-    // Telegram takes 4,096 characters, and so did Mattermost once; in bytes it stays below the 28 KB of Teams and the
-    // 64 of Matrix.
+    // The text limit. Telegram takes 4,096 characters, as Mattermost once did. In bytes this is also below the 28 KB of
+    // Teams and the 64 KB of Matrix.
     private static final int ROOM = 3_600;
     private static final int LONGEST_TITLE = 250;
 
@@ -20,7 +23,7 @@ public final class ChannelBodies {
         return body.toString();
     }
 
-    /** Its app makes a sound from priority 4 on, and comes to the front from 8. */
+    /** Returns the body for Gotify, whose app makes a sound from priority 4 and pops up from priority 8. */
     public static String gotify(Message message) {
         return object().put("title", title(message))
                 .put("message", text(message))
@@ -34,7 +37,10 @@ public final class ChannelBodies {
                 .toString();
     }
 
-    /** As code, in which nobody is mentioned. No line of ours begins with a backtick. */
+    /**
+     * Returns the body for Mattermost, as a code block so that no user is mentioned. No line of a message begins with a
+     * backtick.
+     */
     public static String mattermost(Message message) {
         return object().put("username", "Outrider")
                 .put("text", "```\n" + whole(message) + "\n```")
@@ -55,14 +61,14 @@ public final class ChannelBodies {
                 .toString();
     }
 
-    /** Not as {@code m.notice}, for which no phone rings. */
+    /** Returns the body for Matrix, as {@code m.text} because {@code m.notice} makes no phone ring. */
     public static String matrix(Message message) {
         ObjectNode body = object().put("msgtype", "m.text").put("body", whole(message));
         body.putObject("m.mentions");
         return body.toString();
     }
 
-    /** An Adaptive Card of runs, which know no Markdown. */
+    /** Returns the body for Teams: an Adaptive Card of text runs, which do not interpret Markdown. */
     public static String teams(Message message) {
         ObjectNode body = object().put("type", "message");
         ArrayNode blocks = body.putArray("attachments")

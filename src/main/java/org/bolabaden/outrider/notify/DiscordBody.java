@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A message as a webhook of Discord takes it: at most 2,000 characters of content, and ten embeds with titles of 256 and
- * descriptions of 4,096 characters, 6,000 in all. We send three embeds at the most: what is bad, what is over, remarks.
+ * Formats a message for a Discord webhook. Discord takes at most 2,000 characters of content, and ten embeds with
+ * titles of 256 and descriptions of 4,096 characters, 6,000 in all. Outrider sends at most three embeds: open problems,
+ * resolved problems and remarks.
  */
 public final class DiscordBody {
     private static final int LONGEST_CONTENT = 2_000;
@@ -23,7 +24,7 @@ public final class DiscordBody {
 
     private DiscordBody() {}
 
-    /** The body; nobody is mentioned, whatever a name contains. */
+    /** Returns the request body for Discord. No user is mentioned, whatever a name contains. */
     public static String of(Message message) {
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()

@@ -1,13 +1,16 @@
 package org.bolabaden.outrider.notify;
 
-/** What an event is to the problem that it is about. */
+/** What an event means for the problem that it concerns. */
 enum EventRole {
-    /** The problem begins, or goes on. */
+    /** The event begins the problem, or shows that it continues. */
     OPENS,
-    /** It is over; of itself no news. */
+    /** The event ends the problem, and is not worth a message by itself. */
     CLOSES,
-    /** It is over, and what is now is news to whoever hears events of this level. */
+    /**
+     * The event ends the problem. Without an open problem, it is sent as a one-off event to receivers that select its
+     * level.
+     */
     CLOSES_WITH_NEWS,
-    /** Something that has no end: told once, by itself. */
+    /** The event has no end, and is sent once by itself. */
     NEWS
 }

@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A message as mail.
+ * A notification as an email.
  *
  * @param subject one line
- * @param body plain text, whose lines get their carriage returns when it is encoded
+ * @param body plain text; carriage returns are added when it is encoded
  */
 public record MailText(String subject, String body) {
     private static final int LONGEST_SUBJECT = 200;
     private static final int LONGEST_BODY = 100_000;
 
-    /** The mail of a message. */
+    /** Formats a message as an email. */
     public static MailText of(Message message) {
         List<String> lines = Stream.concat(MessageText.lines(message).stream(), MessageText.remarks(message).stream())
                 .toList();

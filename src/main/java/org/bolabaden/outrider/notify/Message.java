@@ -8,15 +8,15 @@ import java.util.Optional;
 import org.bolabaden.outrider.observe.Event;
 
 /**
- * What one receiver is told at once.
+ * One notification to one receiver.
  *
- * @param node whose sidecar it is
- * @param at when it is told
- * @param items what there is to tell, the worst first
- * @param open how many problems that he was told of, or is told of here, are not over
- * @param missed how many events are lacking because too many came at once
- * @param heldBack how long it waited because of the limit or because he could not be reached; empty: not
- * @param test whether it is nothing but a test
+ * @param node the node whose sidecar sends it
+ * @param at when it is sent
+ * @param items the lines of the message, the worst first
+ * @param open how many problems, reported earlier or in this message, are not over
+ * @param missed how many events were dropped because too many came at once
+ * @param heldBack how long the message was delayed by the rate limit or an unreachable receiver; empty if it was not
+ * @param test whether it is only a test
  */
 public record Message(
         String node,
@@ -36,12 +36,12 @@ public record Message(
         items = items.stream().sorted(ORDER).toList();
     }
 
-    /** One that says that it is a test, and has a problem and its end to look at. */
+    /** Returns a test message, which has no items. */
     public static Message test(String node, Instant at) {
         return new Message(node, at, List.of(), 0, 0, Optional.empty(), true);
     }
 
-    /** The worst that it tells of what is not over. */
+    /** Returns the highest level among the items that are not over. */
     public Event.Level level() {
         return items.stream()
                 .filter(item -> isTrouble(item.kind()))
@@ -50,7 +50,7 @@ public record Message(
                 .orElse(Event.Level.INFO);
     }
 
-    /** How many there are of a kind. */
+    /** Returns the number of items of the given kind. */
     public long count(MessageLine.Kind kind) {
         return items.stream().filter(item -> item.kind() == kind).count();
     }

@@ -8,12 +8,12 @@ import org.bolabaden.outrider.observe.Event;
 /**
  * One line of a message.
  *
- * @param kind what there is to tell
- * @param level how bad it is, or was
- * @param event the name of the event that opened the problem, or of the news
- * @param reason why, or why it is over; empty: nobody said
+ * @param kind what the line reports
+ * @param level the severity that it has or had
+ * @param event the name of the event that opened the problem, or of the one-off event
+ * @param reason why, or why it is over; "" if no reason was given
  * @param since when it began
- * @param lasted how long it took; empty: it goes on, or is news
+ * @param lasted how long it took; empty: it continues, or is a one-off event
  * @param times how often it came; 1 or more
  */
 public record MessageLine(
@@ -27,17 +27,17 @@ public record MessageLine(
         Optional<Duration> lasted,
         int times) {
 
-    /** What there is to tell, in the order in which it is told. */
+    /** The kinds of line, in the order in which a message lists them. */
     public enum Kind {
-        /** Something went wrong. */
+        /** A new problem, or one that got worse. */
         BAD("problem"),
-        /** Something happened that has no end. */
+        /** A one-off event, which has no end. */
         NEWS("news"),
-        /** It was told, and is still bad. */
+        /** A problem that was reported before and still continues. */
         STILL("still"),
-        /** It was told, and is over. */
+        /** A problem that was reported before and is now over. */
         OVER("over"),
-        /** It came and went before it could be told. */
+        /** A problem that began and ended before it could be reported. */
         BRIEF("brief");
 
         private final String word;
@@ -46,7 +46,7 @@ public record MessageLine(
             this.word = word;
         }
 
-        /** As it is written in JSON. */
+        /** Returns the kind as it is written in JSON. */
         public String word() {
             return word;
         }

@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * How many messages may go: never more than the limit in any hour, and never none for the rest of an hour because of a storm
- * at its beginning.
+ * Limits the messages to a receiver. No hour has more than the limit, and a storm at the start of an hour does not
+ * silence the rest of it.
  *
- * <p>A bucket holds half of the limit, and as much again flows in over an hour. What any hour sees is at most what was in the
- * bucket and what flowed in: the limit. With a limit of 20, ten go at once and one each six minutes after them. A limit of one
- * is a message an hour.
+ * <p>A bucket holds half of the limit, and as much again flows in over an hour. So any hour has at most what was in the
+ * bucket and what flowed in: the limit. With a limit of 20, ten go at once and one each six minutes after them. A limit
+ * of one is a message an hour.
  *
  * @param left what is in the bucket, in messages
- * @param asOf when that was so
+ * @param asOf when that amount was computed
  */
 record MessageRateLimit(double left, Instant asOf) {
-    // So that a message due at the very moment at which its share is complete is not a rounding error too early.
+    // A tolerance, so that a rounding error does not delay a message that is due exactly when the bucket has refilled.
     private static final double EPSILON = 1e-9;
 
     static MessageRateLimit full(int limit, Instant now) {
@@ -30,7 +30,7 @@ record MessageRateLimit(double left, Instant asOf) {
         return passed.toNanos() * 1e-9 * Math.max(1, limit - burst(limit)) / 3_600;
     }
 
-    /** What is there at that time. */
+    /** Returns the bucket as it is at the given time. */
     MessageRateLimit at(Instant now, int limit) {
         Duration passed = Duration.between(asOf, now);
         return passed.isNegative()
@@ -48,7 +48,7 @@ record MessageRateLimit(double left, Instant asOf) {
         return now.plus(Duration.ofMillis((long) Math.ceil(seconds * 1_000)));
     }
 
-    /** One message went. */
+    /** Returns the bucket after one message was sent. */
     MessageRateLimit spent(Instant now, int limit) {
         return new MessageRateLimit(Math.max(0, at(now, limit).left - 1), now);
     }

@@ -8,20 +8,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.PrintableText;
 
-/** A message in words: a title, and a line for each thing that there is to tell. */
+/** Formats a message as text: a title, and one line for each item. */
 final class MessageText {
     private static final int LONGEST_REASON = 300;
 
     private MessageText() {}
 
-    /** One line that stands for all. */
+    /** Returns a one-line title that sums up the message. */
     static String title(Message message) {
         if (message.test()) {
             return message.node() + ": test message";
         }
         if (message.items().size() == 1) {
             MessageLine only = message.items().getFirst();
-            return message.node() + ": " + subject(only) + words(only);
+            return message.node() + ": " + subject(only) + summary(only);
         }
         String counts = Stream.of(
                         counted(message, MessageLine.Kind.BAD, "problem", "problems"),
@@ -39,14 +39,14 @@ final class MessageText {
         return count == 0 ? "" : count + " " + (count == 1 ? one : many);
     }
 
-    /** What each item says, in the order of the message. */
+    /** Returns one line for each item, in the message's order. */
     static List<String> lines(Message message) {
         return message.test()
                 ? List.of("This is a test by 'outrider notify --test'. Nothing is wrong.")
                 : message.items().stream().map(MessageText::line).toList();
     }
 
-    /** What is to be said besides: what is open, and what is lacking. */
+    /** Returns the additional remarks: other open problems, a delay, and dropped events. */
     static List<String> remarks(Message message) {
         List<String> remarks = new ArrayList<>();
         long said = message.items().stream()
@@ -66,7 +66,7 @@ final class MessageText {
     }
 
     private static String line(MessageLine item) {
-        return sign(item) + " " + subject(item) + words(item) + reason(item);
+        return sign(item) + " " + subject(item) + summary(item) + reason(item);
     }
 
     private static String sign(MessageLine item) {
@@ -85,7 +85,7 @@ final class MessageText {
         return who.isEmpty() ? "" : who + ": ";
     }
 
-    private static String words(MessageLine item) {
+    private static String summary(MessageLine item) {
         String what = item.event().replace('_', ' ');
         String lasted = item.lasted().map(MessageText::duration).orElse("");
         String said =
@@ -107,7 +107,7 @@ final class MessageText {
         return PrintableText.line(text, Integer.MAX_VALUE);
     }
 
-    /** The text, or its beginning and an ellipsis, in so many UTF-16 units at the most. */
+    /** Shortens the text to at most the given number of UTF-16 units, with an ellipsis if it is cut. */
     static String shortened(String text, int most) {
         return text.length() <= most ? text : PrintableText.beginning(text, most - 1) + "…";
     }
@@ -126,7 +126,7 @@ final class MessageText {
         return seconds < 172_800 ? seconds / 3_600 + " h" : seconds / 86_400 + " d";
     }
 
-    /** As many of the lines as fit, in UTF-16 units with a line's end each, and how many more there are. */
+    /** Joins as many lines as fit into the given number of UTF-16 units, and adds a count of those left out. */
     static String fitting(List<String> lines, int most) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < lines.size(); i++) {

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.registry.Receiver.Ntfy;
 
 /**
- * A message as ntfy takes it, published as JSON, where all of it may be UTF-8; headers may not. ntfy makes an attachment of a
- * message longer than 4,096 bytes.
+ * Formats a message for ntfy. It is published as JSON, which allows UTF-8 everywhere, unlike headers. ntfy turns a
+ * message of more than 4,096 bytes into an attachment.
  */
 public final class NtfyBody {
     private static final int MOST_BYTES = 4_096;
@@ -23,7 +23,7 @@ public final class NtfyBody {
     private NtfyBody() {}
 
     /**
-     * The body.
+     * Returns the request body for ntfy.
      *
      * @param topic the topic's name
      */
@@ -56,7 +56,7 @@ public final class NtfyBody {
         };
     }
 
-    /** The limit counts bytes, of which a character has four at the most. */
+    /** Shortens the text until it fits ntfy's limit, which counts bytes; a character takes up to four. */
     private static String text(Message message) {
         List<String> lines = Stream.concat(MessageText.remarks(message).stream(), MessageText.lines(message).stream())
                 .toList();

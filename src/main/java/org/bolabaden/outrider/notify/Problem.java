@@ -6,13 +6,13 @@ import java.util.Optional;
 import org.bolabaden.outrider.observe.Event;
 
 /**
- * One problem, as far as a receiver is concerned.
+ * The state of one problem for one receiver.
  *
- * @param event what opened it, or the worst or latest that was said of it since
+ * @param event the event that opened it, or the worst or latest one since
  * @param since when it began
- * @param told when he was last told of it; empty: not yet
- * @param end how and when it was over; empty: it goes on
- * @param worse whether it got worse since he was told
+ * @param told when the receiver was last notified of it; empty if not yet
+ * @param end how and when it ended; empty while it continues
+ * @param worse whether it has got worse since the receiver was notified
  */
 record Problem(Event event, Instant since, Optional<Instant> told, Optional<End> end, boolean worse) {
     /** How a problem ended. */
@@ -22,7 +22,7 @@ record Problem(Event event, Instant since, Optional<Instant> told, Optional<End>
         return new Problem(event, at, Optional.empty(), Optional.empty(), false);
     }
 
-    /** Something more is said of it; if it was over, it is not any more. */
+    /** Returns the problem after a further event about it. A problem that had ended is open again. */
     Problem goesOn(Event more) {
         boolean worsened = more.level().compareTo(event.level()) > 0;
         Event now = more.level().compareTo(event.level()) >= 0 ? more : event;
@@ -41,7 +41,7 @@ record Problem(Event event, Instant since, Optional<Instant> told, Optional<End>
         return end.isPresent();
     }
 
-    /** Whether he knows nothing of it, or not how bad it is, or not that it is over. */
+    /** Returns whether the receiver has yet to learn of the problem, of its higher severity, or of its end. */
     boolean isUntold() {
         return told.isEmpty() || worse || end.isPresent();
     }

@@ -4,9 +4,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.observe.Event;
 
 /**
- * What a problem is told apart by: one is told once, whatever number of events there are of it.
+ * Identifies a problem, so that it is reported once however many events it causes.
  *
- * @param kind the family, or the event's name where it has none
+ * @param kind the name of the problem's kind, or the event's name if it has no kind
  */
 record ProblemKey(String kind, Optional<String> service, Optional<String> backend) {
     static ProblemKey of(Event event) {
@@ -19,7 +19,10 @@ record ProblemKey(String kind, Optional<String> service, Optional<String> backen
         return ProblemKind.of(event).map(family -> family.role(event)).orElse(EventRole.NEWS);
     }
 
-    /** Whether it is about something that the settings or the registry list; sentinels are found by others of them too. */
+    /**
+     * Returns whether the problem concerns something that the settings or the registry list. A Sentinel does not count,
+     * because it can also be discovered through other Sentinels.
+     */
     boolean isListed() {
         return service.isPresent() || isOf(ProblemKind.OUTPUT) || isOf(ProblemKind.RECEIVER);
     }

@@ -8,9 +8,9 @@ import org.bolabaden.outrider.observe.Event;
 
 /**
  * A kind of problem, which begins with one event and ends with its counterpart. {@link #ALL} is the only table of them;
- * docs/monitoring.md shows it. An event that is in no row has no end, and is news.
+ * docs/monitoring.md shows it. An event that is in no row has no end, and is sent as a one-off event.
  *
- * @param name what tells it from the others
+ * @param name the kind's unique name
  * @param scope what tells two problems of the kind apart
  * @param opens the events that begin one
  * @param closes the events that end one
@@ -19,7 +19,7 @@ record ProblemKind(String name, Scope scope, List<String> opens, List<String> cl
     static final ProblemKind RECEIVER = new ProblemKind(
             "receiver", Scope.BACKEND, List.of("notification_failed"), List.of("notification_recovered"));
 
-    // Released from being held, a backend is up, or down all the same.
+    // This event can open or close a problem: a backend that is released from a hold-down is either up or still down.
     private static final String RELEASED = "backend_released";
     private static final ProblemKind BACKEND = new ProblemKind(
             "backend", Scope.BACKEND, List.of("backend_down", "backend_held"), List.of("backend_up", RELEASED));
@@ -51,7 +51,7 @@ record ProblemKind(String name, Scope scope, List<String> opens, List<String> cl
                     "reload_failed"),
             List.of("output_recovered", "output_written", "output_adopted"));
 
-    /** All of them. */
+    /** All kinds of problem. */
     static final List<ProblemKind> ALL = List.of(
             BACKEND,
             new ProblemKind("outlier", Scope.BACKEND, List.of("backend_ejected"), List.of("backend_readmitted")),
@@ -85,13 +85,13 @@ record ProblemKind(String name, Scope scope, List<String> opens, List<String> cl
 
     private static final Map<String, ProblemKind> BY_EVENT = byEvent();
 
-    /** What tells two problems of a family apart. */
+    /** What tells two problems of the same kind apart. */
     enum Scope {
         NODE,
         SERVICE,
-        /** The backend; a sentinel or a receiver, where it is one of those. */
+        /** There is one problem for each backend, Sentinel or receiver that the event's backend field names. */
         BACKEND,
-        /** The file, with which the reason begins. */
+        /** There is one problem for each file, whose name begins the event's reason. */
         OUTPUT
     }
 
@@ -109,12 +109,12 @@ record ProblemKind(String name, Scope scope, List<String> opens, List<String> cl
         return Map.copyOf(map);
     }
 
-    /** The family of an event; empty: it is news. */
+    /** Returns the kind of problem that an event belongs to, or empty for a one-off event. */
     static Optional<ProblemKind> of(Event event) {
         return Optional.ofNullable(BY_EVENT.get(event.name()));
     }
 
-    /** What the event, which is one of this family, means. */
+    /** Returns whether an event of this kind opens or closes its problem. */
     EventRole role(Event event) {
         boolean releasedDown = event.name().equals(RELEASED) && !event.to().equals(Optional.of("up"));
         if (releasedDown || opens.contains(event.name())) {
@@ -123,7 +123,7 @@ record ProblemKind(String name, Scope scope, List<String> opens, List<String> cl
         return equals(PRIMARY) || equals(REGISTRY) ? EventRole.CLOSES_WITH_NEWS : EventRole.CLOSES;
     }
 
-    /** The problem that the event, which is one of this family, is about. */
+    /** Returns the key of the problem that an event of this kind concerns. */
     ProblemKey subject(Event event) {
         return switch (scope) {
             case NODE -> new ProblemKey(name, Optional.empty(), Optional.empty());

@@ -12,25 +12,26 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.Event;
 
 /**
- * What one receiver knows, and what there is to tell him: a function of events and times, for one thread.
+ * Tracks what one receiver has been told, and what is still to be sent. It depends only on events and times, and is
+ * not thread-safe.
  *
- * <p>It keeps no messages but the state of each problem, and a message is the difference between that and what he was told
- * last. So a message that could not be delivered needs no queue: the next attempt tells how things are by then.
+ * <p>It stores no messages, only the state of each problem. A message is the difference between that state and what
+ * the receiver was last told. So an undelivered message needs no queue: the next attempt reports the state by then.
  *
  * <ul>
- *   <li>The first thing to tell starts a wait of {@code group_for}; what comes meanwhile goes with it.
- *   <li>A problem is told once, its end only if it was told. One that ends before it is told is worth no message: it has a
- *       line in the next one, if there is one within an hour. At the third such time it is told after all.
- *   <li>One that was told, ends, and is there again before its end was told has not changed for him.
- *   <li>What is still bad is told again after {@code repeat_after}.
- *   <li>Beyond {@link MessageRateLimit} a message waits, and tells the sum of what was.
+ *   <li>The first item starts a wait of {@code group_for}, and items that arrive meanwhile join the same message.
+ *   <li>A problem is reported once, and its end only if the problem was. A problem that ends before it is reported gets
+ *       no message, only a line in the next one within an hour. The third time, it does cause a message.
+ *   <li>A reported problem that ends and returns before its end was reported counts as unchanged.
+ *   <li>An open problem is reported again after {@code repeat_after}.
+ *   <li>A message beyond the {@link MessageRateLimit} waits, and then sums up what has happened.
  * </ul>
  */
 public final class ProblemTracker {
     private static final int BRIEF_TIMES_TO_TELL = 3;
     private static final Duration BRIEF_KEPT = Duration.ofHours(1);
-    // A mass failure of 1,000 backends is one message of counts and some names; what there could be beyond these is
-    // counted.
+    // Problems and events beyond these limits are only counted. A mass failure of 1,000 backends fits, and gives one
+    // message of counts and some names.
     private static final int MOST_PROBLEMS = 10_000;
     private static final int MOST_NEWS = 200;
 
@@ -44,9 +45,9 @@ public final class ProblemTracker {
     private long missed;
 
     /**
-     * Something that came several times.
+     * An event or brief problem with the number of times that it occurred.
      *
-     * @param problem the last of them
+     * @param problem the last occurrence
      */
     private record Counted(Problem problem, int times) {
         static Counted again(Counted before, Counted one) {
@@ -62,19 +63,19 @@ public final class ProblemTracker {
         }
     }
 
-    /** Of a receiver who was told nothing yet. */
+    /** Creates the tracker for a receiver that has been told nothing yet. */
     public ProblemTracker(String node, ReceiverRules rules, Instant now) {
         this.node = node;
         this.rules = rules;
         this.allowance = MessageRateLimit.full(rules.pace().mostPerHour(), now);
     }
 
-    /** He wants to hear other things from now on; what he was told stays known. */
+    /** Applies changed rules for the receiver. What it has been told is still remembered. */
     public void follow(ReceiverRules changed) {
         rules = changed;
     }
 
-    /** Something happened. */
+    /** Records an event, if it concerns the receiver. */
     public void heard(Event event, Instant at) {
         if (!rules.concerns(event)) {
             return;
@@ -92,16 +93,16 @@ public final class ProblemTracker {
         waitFrom(at);
     }
 
-    /** So many events were not heard. */
+    /** Records that a number of events were dropped before they reached the tracker. */
     public void missed(long events, Instant at) {
         missed += events;
         waitFrom(at);
     }
 
     /**
-     * What is no longer listed has no troubles: its problems end.
+     * Ends the problems of everything that is no longer configured.
      *
-     * @param listed whether a service, one of its backends, a rendered file or a receiver still is
+     * @param listed tests whether a service, one of its backends, a rendered file or a receiver is still configured
      */
     public void retain(Predicate<Listed> listed, Instant at) {
         List<ProblemKey> gone = problems.keySet().stream()
@@ -126,7 +127,7 @@ public final class ProblemTracker {
         }
     }
 
-    /** Returns whether there was something to close that he was told of, or would have been. */
+    /** Ends a problem. Returns whether there was one that the receiver was told of, or would have been. */
     private boolean closes(ProblemKey subject, Instant at, Optional<String> reason) {
         Problem known = problems.get(subject);
         if (known == null) {
@@ -158,7 +159,7 @@ public final class ProblemTracker {
         }
     }
 
-    /** The wait begins with the first thing worth a message, and is over when nothing is left of it. */
+    /** Starts the grouping wait at the first item that is worth a message, and cancels it if no such item is left. */
     private void waitFrom(Instant at) {
         waitingSince = isWorthAMessage() ? Optional.of(waitingSince.orElse(at)) : Optional.empty();
     }
@@ -170,7 +171,10 @@ public final class ProblemTracker {
                 || briefs.values().stream().anyMatch(brief -> brief.times() >= BRIEF_TIMES_TO_TELL);
     }
 
-    /** When a message is due, as things stand; not before {@code now}. Empty: when something happens. */
+    /**
+     * Returns when the next message is due, not before {@code now}. It is empty if none is due until another event
+     * occurs.
+     */
     public Optional<Instant> due(Instant now) {
         return Stream.concat(waitingSince.map(since -> grouped(since, now)).stream(), repetition().stream())
                 .min(Instant::compareTo)
@@ -178,7 +182,7 @@ public final class ProblemTracker {
                 .map(at -> later(at, allowance.next(now, rules.pace().mostPerHour())));
     }
 
-    /** When the wait that began then is over; at once, if the clock was put back since. */
+    /** Returns when the grouping wait ends. If the clock was put back since it began, it ends at once. */
     private Instant grouped(Instant since, Instant now) {
         return since.isAfter(now) ? now : since.plus(rules.pace().groupFor());
     }
@@ -198,7 +202,7 @@ public final class ProblemTracker {
         return one.isAfter(other) ? one : other;
     }
 
-    /** What there is to tell him now; it counts as told when {@link #told} says so. */
+    /** Returns the message to send now. It counts as delivered only once {@link #told} is called. */
     public Message message(Instant now) {
         List<MessageLine> items = new ArrayList<>();
         problems.values().forEach(problem -> item(problem, now).ifPresent(items::add));
@@ -225,13 +229,13 @@ public final class ProblemTracker {
     }
 
     private Optional<Duration> heldBack(Instant now) {
-        // A little beyond the wait is how threads are.
+        // A short delay beyond the grouping wait is normal thread scheduling, and is not reported.
         return waitingSince
                 .map(since -> Duration.between(since.plus(rules.pace().groupFor()), now))
                 .filter(late -> late.compareTo(Duration.ofSeconds(30)) > 0);
     }
 
-    /** The message of that time has arrived. */
+    /** Records that the message was delivered. */
     public void told(Message message) {
         Instant now = message.at();
         problems.values().removeIf(Problem::isOver);

@@ -6,9 +6,9 @@ import org.bolabaden.outrider.registry.Receiver.Selection;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * What one receiver is told, and how often.
+ * Which events one receiver is sent, and how often.
  *
- * @param receiver his name: trouble with himself is not told to him
+ * @param receiver the receiver's name, so that it is not notified of its own failures
  */
 public record ReceiverRules(String receiver, Selection selection, Receiver.Pace pace) {
     /** The rules of a receiver. */
@@ -16,9 +16,11 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
         return new ReceiverRules(receiver.name(), receiver.selection(), receiver.pace());
     }
 
-    /** Whether the event could matter to him: cheap, for the thread on which it happened. */
+    /**
+     * Returns whether the event could matter to the receiver. It is cheap enough for the thread that emits the event.
+     */
     public boolean concerns(Event event) {
-        if (aboutHimself(event)) {
+        if (concernsThisReceiver(event)) {
             return false;
         }
         return switch (ProblemKey.role(event)) {
@@ -27,7 +29,7 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
         };
     }
 
-    /** Whether it is bad enough, asked for, and not muted. */
+    /** Returns whether the event is severe enough, selected by the receiver, and not muted. */
     boolean isTold(Event event) {
         return !event.isMuted()
                 && event.level().compareTo(selection.minLevel()) >= 0
@@ -40,7 +42,7 @@ public record ReceiverRules(String receiver, Selection selection, Receiver.Pace 
                                 .isPresent());
     }
 
-    private boolean aboutHimself(Event event) {
+    private boolean concernsThisReceiver(Event event) {
         ProblemKey subject = ProblemKey.of(event);
         return subject.isOf(ProblemKind.RECEIVER)
                 && subject.backend().filter(receiver::equals).isPresent();

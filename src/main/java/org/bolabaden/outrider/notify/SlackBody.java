@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A message as an incoming webhook of Slack takes it: at most 50 blocks, a header of 150 and sections of 3,000 characters.
- * We send a header and {@value #MOST_SECTIONS} sections at the most.
+ * Formats a message for a Slack incoming webhook. Slack takes at most 50 blocks, a header of 150 characters and
+ * sections of 3,000. Outrider sends a header and at most {@value #MOST_SECTIONS} sections.
  */
 public final class SlackBody {
     private static final int LONGEST_HEADER = 150;
@@ -18,7 +18,7 @@ public final class SlackBody {
 
     private SlackBody() {}
 
-    /** The body; nobody is mentioned, whatever a name contains. */
+    /** Returns the request body for Slack. No user is mentioned, whatever a name contains. */
     public static String of(Message message) {
         String title = MessageText.title(message);
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("text", escaped(title));

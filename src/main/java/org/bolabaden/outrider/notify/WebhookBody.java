@@ -10,14 +10,14 @@ import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The JSON that a program of the user's own gets; docs/monitoring.md is its contract. */
+/** The JSON that a user's own webhook receives. docs/monitoring.md defines its format. */
 public final class WebhookBody {
     private static final int MOST_ITEMS = 500;
     private static final String ALGORITHM = "HmacSHA256";
 
     private WebhookBody() {}
 
-    /** The body. */
+    /** Returns the request body for a webhook. */
     public static String of(Message message) {
         ObjectNode body = JsonNodeFactory.instance
                 .objectNode()
@@ -47,7 +47,7 @@ public final class WebhookBody {
         out.put("times", item.times());
     }
 
-    /** What {@code X-Outrider-Signature} has for a body: {@code sha256=} and the HMAC in hexadecimal digits. */
+    /** Returns the value of {@code X-Outrider-Signature} for a body: {@code sha256=} and the HMAC in hexadecimal. */
     public static String signature(String body, String key) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);

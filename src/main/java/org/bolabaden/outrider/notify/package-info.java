@@ -1,8 +1,9 @@
 /**
- * Who is told when something goes wrong, and when it is over. In come the events of the log and who wants to hear what; out
- * go {@link org.bolabaden.outrider.notify.Message}s in the forms that the receivers take.
+ * Decides which receivers are notified when a problem begins and ends. From the log's events and the receivers' rules,
+ * it makes {@link org.bolabaden.outrider.notify.Message}s in each receiver's format.
  *
- * <p>This package is pure: no clock, no I/O. {@code notify.send} is what reads secrets, speaks HTTP and SMTP and waits.
+ * <p>This package is pure: it has no clock and no I/O. {@code notify.send} reads the secrets, speaks HTTP and SMTP, and
+ * waits.
  */
 @NullMarked
 package org.bolabaden.outrider.notify;

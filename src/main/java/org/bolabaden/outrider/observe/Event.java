@@ -4,15 +4,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Something that happened and that an operator may want to know: the edges, never the levels.
+ * Something that happened and that an operator may want to know. An event reports a change of state, never a state that
+ * merely continues.
  *
- * @param level how bad
- * @param name what, in snake case; one of a small fixed set, a Loki label
- * @param service which service; empty: none in particular
- * @param backend which backend ({@code host:port}); empty: none in particular
+ * @param level the severity
+ * @param name the event's name in snake case; one of a small fixed set, used as a Loki label
+ * @param service the service concerned, if any
+ * @param backend the backend concerned ({@code host:port}), if any
  * @param from the state before
  * @param to the state after
- * @param reason why, one line for people, never a secret
+ * @param reason one line for people that says why, never with a secret
  * @param duration how long it took
  */
 public record Event(
@@ -26,10 +27,10 @@ public record Event(
         Optional<Duration> duration) {
 
     private static final String MUTED = "muted: ";
-    // More than the longest of ours; what is longer was said by somebody else.
+    // The length limit of a text. It exceeds all of Outrider's own messages, so only text from outside is cut.
     private static final int LONGEST_TEXT = 2_000;
 
-    /** Whatever a text is made of, an event is one line, and its texts are seen as they are. */
+    /** Reduces every text to one line of printable characters, wherever it came from. */
     public Event {
         service = service.map(Event::line);
         backend = backend.map(Event::line);
@@ -42,24 +43,24 @@ public record Event(
         return PrintableText.line(text, LONGEST_TEXT);
     }
 
-    /** How bad an event is. */
+    /** The severity of an event. */
     public enum Level implements Worded {
         INFO,
         WARN,
         ERROR
     }
 
-    /** Something that is as it should be. */
+    /** Creates an event about normal operation. */
     public static Event info(String name) {
         return of(Level.INFO, name);
     }
 
-    /** Something that an operator should look at. */
+    /** Creates an event that an operator should look at. */
     public static Event warn(String name) {
         return of(Level.WARN, name);
     }
 
-    /** Something that needs mending. */
+    /** Creates an event about a fault that needs fixing. */
     public static Event error(String name) {
         return of(Level.ERROR, name);
     }
@@ -84,7 +85,7 @@ public record Event(
         return new Event(level, name, service, Optional.of(value.toString()), from, to, reason, duration);
     }
 
-    /** The edge: what it was and what it is now. */
+    /** Returns this event with the states before and after the change. */
     public Event change(Object before, Object after) {
         return new Event(
                 level,
@@ -101,13 +102,13 @@ public record Event(
         return new Event(level, name, service, backend, from, to, Optional.of(value), duration);
     }
 
-    /** Whether {@link #muted(String)} made it: nobody is to be woken up for it. */
+    /** Returns whether the event was made by {@link #muted(String)}, and so must trigger no notification. */
     public boolean isMuted() {
         return level == Level.INFO
                 && reason.filter(why -> why.startsWith(MUTED)).isPresent();
     }
 
-    /** The same at a level that wakes nobody up, and why. */
+    /** Returns this event at level info, which triggers no notification, with the reason for muting it. */
     public Event muted(String why) {
         String told = MUTED + why + reason.map(own -> "; " + own).orElse("");
         return new Event(Level.INFO, name, service, backend, from, to, Optional.of(told), duration);

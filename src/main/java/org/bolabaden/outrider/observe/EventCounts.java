@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * How many events there were: {@code outrider_events_total{event,level}} of those that were told, and
- * {@code outrider_events_suppressed_total{event}}. For several threads; the names of events are few and fixed.
+ * Counts events: {@code outrider_events_total{event,level}} for those that were logged, and
+ * {@code outrider_events_suppressed_total{event}}. It is thread-safe, and stays small because event names are few and
+ * fixed.
  */
 public final class EventCounts {
     private final Map<Tags, Long> told = new ConcurrentHashMap<>();
@@ -22,7 +23,7 @@ public final class EventCounts {
         suppressed.merge(Tags.of("event", event.name()), 1L, Long::sum);
     }
 
-    /** Shows the counts. */
+    /** Registers the counters as metrics. */
     public void register(SampledMeters meters) {
         meters.counters("outrider.events", "Events that were told, by name and level.", () -> told);
         meters.counters(

@@ -17,14 +17,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the lines of the event log in a file too. A line that would make it larger than it may be begins a new one; the
- * ones before are {@code FILE.1}, the newest, and so on. For one thread.
+ * Also writes the event log to a file. A line that would exceed the size limit begins a new file; the older ones are
+ * {@code FILE.1} (the newest) and so on. Only one thread may use it.
  *
- * <p>What fails is told once and tried again with later lines; those that came meanwhile are missing in the file. A file
- * that somebody else removes or renames is begun anew.
+ * <p>A failure is reported once, and writing is retried with later lines; the lines in between are missing from the
+ * file. If another program removes or renames the file, a new one is begun.
  */
 public final class EventFile {
-    // A full disk answers at once, thousands of times a second if it is asked.
+    // The pause before a retry. A full disk fails at once, and would otherwise be tried thousands of times a second.
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Path path;
@@ -38,11 +38,11 @@ public final class EventFile {
     private long missing;
 
     /**
-     * A file that is opened with the first line.
+     * Creates the writer. The file is opened with the first line.
      *
-     * @param path where; its directory must be there
-     * @param most how large it may become, in bytes; a single longer line is written all the same
-     * @param keep how many earlier ones are kept beside it; 0 or more
+     * @param path the file, whose directory must exist
+     * @param most the size limit in bytes; a single longer line is still written
+     * @param keep how many rotated files are kept; 0 or more
      */
     public EventFile(Path path, long most, int keep) {
         this.path = path;
@@ -53,9 +53,9 @@ public final class EventFile {
     /**
      * Appends a line.
      *
-     * @param line without its end
-     * @param now what the clock says
-     * @return what is to be told: that the file cannot be written, or can be again
+     * @param line the line without its line end
+     * @param now the current time
+     * @return an event to emit if the file has just become unwritable, or writable again
      */
     Optional<Event> append(String line, Instant now) {
         if (missing > 0 && !now.isBefore(failedAt) && now.isBefore(failedAt.plus(PAUSE))) {
@@ -103,7 +103,7 @@ public final class EventFile {
         lookedAt = now;
         size = opened.size();
         if (size > 0 && !endsWithLine()) {
-            // A line that a full disk or a crash has cut off stays alone on its line.
+            // End a line that a full disk or a crash cut off, so that the next event begins on its own line.
             size += opened.write(ByteBuffer.wrap(new byte[] {'\n'}));
         }
         return opened;
@@ -130,7 +130,7 @@ public final class EventFile {
         return path.resolveSibling(path.getFileName() + "." + number);
     }
 
-    /** Whether somebody else has put the file away; looked at once a second. */
+    /** Returns whether another program has moved or deleted the file. This is checked once a second. */
     private boolean moved(Instant now) throws IOException {
         if (!now.isBefore(lookedAt) && now.isBefore(lookedAt.plus(PAUSE))) {
             return false;
@@ -170,7 +170,7 @@ public final class EventFile {
         return failure instanceof NoSuchFileException ? "its directory is missing" : failure.toString();
     }
 
-    /** Ends the writing, until the next line. */
+    /** Closes the file until the next line is appended. */
     void close() {
         FileChannel open = channel;
         channel = null;
@@ -178,7 +178,7 @@ public final class EventFile {
             try {
                 open.close();
             } catch (IOException late) {
-                // Each line was handed over when it was written: nothing is left that could be lost.
+                // Nothing is lost if closing fails, because each line was handed to the kernel when it was written.
             }
         }
     }

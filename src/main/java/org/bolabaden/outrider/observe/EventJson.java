@@ -16,7 +16,7 @@ import java.util.Optional;
  * to, reason, duration_ms} in this order; a field without a value is left out.
  */
 public final class EventJson {
-    // Instant.toString() leaves out a fraction of zero, and what reads logs by a format stumbles over one line in a
+    // A fixed format, because Instant.toString() omits a zero fraction, which would break log parsers on one line in a
     // thousand.
     private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
@@ -34,7 +34,7 @@ public final class EventJson {
         this.node = node;
     }
 
-    /** The line, without its end. */
+    /** Returns the event as one line of JSON, without a line end. */
     public String line(RecordedEvent recorded) {
         StringWriter text = new StringWriter(192);
         try (JsonGenerator out = json.createGenerator(text)) {

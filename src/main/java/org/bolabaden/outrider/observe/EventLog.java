@@ -17,18 +17,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * The event log: writes each event as one line, keeps the recent ones, and passes them on to who follows. What comes too
- * often of one backend or service is suppressed and counted, and the count is told ({@link EventRateLimit}).
+ * The event log. It writes each event as one line, keeps the recent ones, and passes them to its followers. Events that
+ * come too often for one backend or service are suppressed, and their count is reported ({@link EventRateLimit}).
  *
- * <p>Emitting never waits: a thread of its own writes, from a bounded queue. When the reader of our output is stuck and
- * the queue is full, the line is dropped and counted, and the count is told with the next line that gets through; the
- * memory of recent events has it all the same.
+ * <p>Emitting never blocks: a separate thread writes from a bounded queue. If the reader of standard output is stuck
+ * and the queue is full, the line is dropped, and the count of dropped lines is reported after the next line that gets
+ * through. The list of recent events still has the event.
  */
 public final class EventLog implements EventSink, AutoCloseable {
     /** How many events the API remembers. */
     public static final int REMEMBERED = 1_000;
 
-    // A mass failure of 1,000 backends is 1,000 lines at once; four of those fit.
+    // The queue holds four mass failures of 1,000 backends, each of which is 1,000 lines at once.
     private static final int QUEUE = 4_096;
 
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -91,7 +91,7 @@ public final class EventLog implements EventSink, AutoCloseable {
         }
     }
 
-    /** For who holds the lock. */
+    /** Adds an event to the recent ones. The caller must hold their lock. */
     private RecordedEvent remember(Event event, Instant now) {
         RecordedEvent recorded = new RecordedEvent(++lastId, now, event);
         recent.addLast(recorded);
@@ -110,12 +110,12 @@ public final class EventLog implements EventSink, AutoCloseable {
         witnesses.forEach(witness -> witness.accept(recorded));
     }
 
-    /** How many events there were, for Prometheus. */
+    /** Returns the event counters, for Prometheus. */
     public EventCounts counts() {
         return counts;
     }
 
-    /** The recent events after that id, the oldest first. */
+    /** Returns the recent events after the given id, the oldest first. */
     public List<RecordedEvent> since(long id) {
         synchronized (recent) {
             List<RecordedEvent> found = new ArrayList<>(recent);
@@ -125,10 +125,10 @@ public final class EventLog implements EventSink, AutoCloseable {
     }
 
     /**
-     * Passes on every event from now on.
+     * Passes every event from now on to a follower.
      *
-     * @param follower called on the emitting thread, or on the log's own: must be quick, must not throw
-     * @return ends it
+     * @param follower called on the emitting thread or the log's own; it must be quick and must not throw
+     * @return an action that ends the subscription
      */
     public Runnable follow(Consumer<RecordedEvent> follower) {
         followers.add(follower);
@@ -136,11 +136,11 @@ public final class EventLog implements EventSink, AutoCloseable {
     }
 
     /**
-     * Passes on every event from now on, those too that are not told because there were too many: for who keeps account of
-     * what is bad, and must not miss its end.
+     * Passes every event from now on to a listener, including those that the rate limit suppresses. It is for listeners
+     * that track problems and must not miss their end.
      *
-     * @param witness called as a follower is; an event that is not told has the id 0
-     * @return ends it
+     * @param witness called like a follower; a suppressed event has the id 0
+     * @return an action that ends the subscription
      */
     public Runnable witness(Consumer<RecordedEvent> witness) {
         witnesses.add(witness);
@@ -154,12 +154,12 @@ public final class EventLog implements EventSink, AutoCloseable {
                 RecordedEvent next = toWrite.poll(TICK.toMillis(), TimeUnit.MILLISECONDS);
                 if (next != null && !next.equals(WAKE_UP)) {
                     write(next);
-                    tellDropped();
+                    reportDropped();
                 }
                 Instant now = clock.instant();
                 if (Duration.between(tickAt, now).abs().compareTo(TICK) >= 0) {
                     tickAt = now;
-                    tellSuppressed(now);
+                    reportSuppressed(now);
                 }
             }
         } catch (InterruptedException stopped) {
@@ -175,7 +175,7 @@ public final class EventLog implements EventSink, AutoCloseable {
         file.flatMap(kept -> kept.append(line, recorded.at())).ifPresent(this::emit);
     }
 
-    private void tellDropped() {
+    private void reportDropped() {
         long count = dropped.getAndSet(0);
         if (count > 0) {
             Event event = Event.warn("events_dropped").reason(count + " lines: nobody read our output fast enough");
@@ -184,7 +184,7 @@ public final class EventLog implements EventSink, AutoCloseable {
         }
     }
 
-    private void tellSuppressed(Instant now) {
+    private void reportSuppressed(Instant now) {
         List<RecordedEvent> summaries;
         synchronized (recent) {
             summaries = remember(suppression.due(now), now);
@@ -196,7 +196,7 @@ public final class EventLog implements EventSink, AutoCloseable {
         return summaries.stream().map(event -> remember(event, now)).toList();
     }
 
-    /** Writes what is queued, for at most a second, and ends. */
+    /** Writes the queued events, for at most a second, and stops the writer. */
     @Override
     public void close() {
         List<RecordedEvent> summaries;
@@ -205,7 +205,7 @@ public final class EventLog implements EventSink, AutoCloseable {
         }
         summaries.forEach(this::pass);
         closed = true;
-        // A full queue keeps the writer awake by itself.
+        // The wake-up may be dropped: if the queue is full, the writer is awake anyway.
         var _ = toWrite.offer(WAKE_UP);
         try {
             writer.join(1_000);

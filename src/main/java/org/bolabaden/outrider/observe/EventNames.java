@@ -2,9 +2,9 @@ package org.bolabaden.outrider.observe;
 
 import java.util.List;
 
-/** The names of all events that Outrider tells; docs/monitoring.md says when. */
+/** The names of all events that Outrider emits. docs/monitoring.md says when each occurs. */
 public final class EventNames {
-    /** In alphabetical order. */
+    /** All event names, in alphabetical order. */
     public static final List<String> ALL = List.of(
             "agent_check_failed",
             "authentication_throttled",

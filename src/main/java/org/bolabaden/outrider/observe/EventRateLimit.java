@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which events are too many to tell: one backend that comes and goes must not bury what else happens.
+ * Limits the rate of events, so that one flapping backend does not bury everything else.
  *
- * <p>Each event of a service or a backend draws on a bucket of its own name, service and backend: ten at once, and one
- * more every ten seconds. What finds the bucket empty is counted, and the count is told 45 seconds after the first of
- * them. What names neither a service nor a backend is singular, and what is an error wants mending: a hundred of those pass at
- * once.
+ * <p>Each combination of event name, service and backend has a bucket: ten events at once, and one more every ten
+ * seconds. Events that find the bucket empty are counted, and the count is reported 45 seconds after the first of them.
+ * Errors, and events that name neither a service nor a backend, matter more: a hundred of those pass at once.
  *
- * <p>Pure: the time comes in, and may step back. Not for several threads.
+ * <p>The caller supplies the time, which may step back. The class is not thread-safe.
  */
 final class EventRateLimit {
     static final int AT_ONCE = 10;
     static final int MANY_AT_ONCE = 100;
     static final Duration REFILL = Duration.ofSeconds(10);
-    // Told within a minute, whatever the writer is doing meanwhile.
+    // The delay before suppressed events are summarised. It keeps the summary within a minute, even if the writer is
+    // busy.
     static final Duration TOLD_AFTER = Duration.ofSeconds(45);
 
     private final Map<Key, Bucket> buckets = new HashMap<>();
@@ -34,20 +34,20 @@ final class EventRateLimit {
                     event.name(), event.service(), event.backend(), singular || event.level() == Event.Level.ERROR);
         }
 
-        /** How long an empty bucket takes to be full. */
+        /** Returns how long an empty bucket takes to fill. */
         Duration whole() {
             return REFILL.multipliedBy(weighty ? MANY_AT_ONCE : AT_ONCE);
         }
     }
 
     /**
-     * A bucket that has lost something.
+     * A bucket that is not full.
      *
      * @param fullAt when it will be full again
-     * @param untold what was suppressed and is not told yet
+     * @param untold the suppressed events that have not been reported yet
      */
     private record Bucket(Instant fullAt, Optional<Untold> untold) {
-        /** After a step back of the clock it is full no later than an empty one would be. */
+        /** Corrects for a clock that stepped back: the bucket is full no later than an empty one would be. */
         Bucket at(Instant now, Duration whole) {
             Instant latest = now.plus(whole);
             return fullAt.isAfter(latest) ? new Bucket(latest, untold) : this;
@@ -75,11 +75,11 @@ final class EventRateLimit {
     }
 
     /**
-     * What was suppressed.
+     * The suppressed events of one bucket.
      *
-     * @param count how many
-     * @param since when the first of them was
-     * @param last the last of them
+     * @param count how many there were
+     * @param since when the first was suppressed
+     * @param last the most recent one
      */
     private record Untold(int count, Instant since, Event last) {
         boolean due(Instant now) {
@@ -102,7 +102,7 @@ final class EventRateLimit {
         }
     }
 
-    /** Whether the event is to be told; if not, it is counted. */
+    /** Returns whether the event may be logged. If not, it is counted as suppressed. */
     boolean admits(Event event, Instant now) {
         Key key = Key.of(event);
         Bucket bucket =
@@ -117,7 +117,7 @@ final class EventRateLimit {
                 .orElseGet(() -> new Untold(1, now, event));
     }
 
-    /** What is to be told now of what was suppressed; it is told once. */
+    /** Returns the summaries of suppressed events that are due now. Each is returned once. */
     List<Event> due(Instant now) {
         List<Event> due = new ArrayList<>();
         buckets.replaceAll((key, bucket) -> {
@@ -129,7 +129,7 @@ final class EventRateLimit {
         return due;
     }
 
-    /** What was suppressed and is not told yet, whether it is due or not. */
+    /** Returns the summaries of all suppressed events that have not been reported, whether due or not. */
     List<Event> rest() {
         List<Event> rest = buckets.values().stream()
                 .flatMap(bucket -> bucket.untold().stream())

@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** The JSON Schema (draft 2020-12) of a line of the event log, for what reads it. */
+/** The JSON Schema (draft 2020-12) of a line of the event log, for programs that read the log. */
 public final class EventSchema {
     private EventSchema() {}
 

@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Whether a thread that shall never end is at work. It beats in each turn of its loop; one that has ended, or has not
- * beaten for longer than any turn may take, is what no restart from within mends, so it makes the process not live.
+ * Shows whether a long-running thread is still working. The thread beats in each turn of its loop. If it has ended, or
+ * has not beaten for longer than any turn may take, the process cannot recover by itself, and so reports that it is not
+ * live.
  */
 public final class Heartbeat {
     private final Thread thread;
@@ -13,9 +14,9 @@ public final class Heartbeat {
     private volatile long last;
 
     /**
-     * The pulse of a thread, which counts from its start.
+     * Creates the heartbeat of a thread, counting from now.
      *
-     * @param longest how long a turn may take at most: its own deadlines with a wide margin
+     * @param longest the longest that a turn may take: its own deadlines plus a wide margin
      */
     public Heartbeat(Thread thread, Duration longest) {
         this.thread = thread;
@@ -23,7 +24,7 @@ public final class Heartbeat {
         this.last = System.nanoTime();
     }
 
-    /** A turn begins. */
+    /** Records that the thread has begun another turn. */
     public void beat() {
         last = System.nanoTime();
     }
@@ -34,10 +35,10 @@ public final class Heartbeat {
     }
 
     /**
-     * What is wrong with it.
+     * Returns what is wrong with the thread.
      *
-     * @param now the nano clock
-     * @return empty: it is at work, or was not started yet
+     * @param now the current {@link System#nanoTime}
+     * @return empty if the thread is working or has not been started yet
      */
     public Optional<String> fault(long now) {
         return switch (thread.getState()) {

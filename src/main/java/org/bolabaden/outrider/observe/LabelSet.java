@@ -8,15 +8,15 @@ import java.util.function.BiConsumer;
  * Immutable.
  */
 public final class LabelSet {
-    private final String[] words;
+    private final String[] namesAndValues;
     private final byte[] text;
 
-    private LabelSet(String... words) {
-        this.words = words;
+    private LabelSet(String... namesAndValues) {
+        this.namesAndValues = namesAndValues;
         StringBuilder line = new StringBuilder();
-        for (int i = 0; i < words.length; i += 2) {
-            line.append(i == 0 ? "" : ",").append(words[i]).append("=\"");
-            escape(words[i + 1], line);
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            line.append(i == 0 ? "" : ",").append(namesAndValues[i]).append("=\"");
+            escape(namesAndValues[i + 1], line);
             line.append('"');
         }
         text = line.toString().getBytes(StandardCharsets.UTF_8);
@@ -36,19 +36,19 @@ public final class LabelSet {
         return new LabelSet("service", service, "backend", backend, "node", node);
     }
 
-    /** Hands out each name and its value, in order. */
-    public void forEach(BiConsumer<String, String> taker) {
-        for (int i = 0; i < words.length; i += 2) {
-            taker.accept(words[i], words[i + 1]);
+    /** Passes each label's name and value to the consumer, in order. */
+    public void forEach(BiConsumer<String, String> consumer) {
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            consumer.accept(namesAndValues[i], namesAndValues[i + 1]);
         }
     }
 
-    /** Their text, without braces; not to be changed. */
+    /** Returns the encoded labels, without braces. The caller must not change the array. */
     byte[] text() {
         return text;
     }
 
-    /** What stands for a value in Prometheus' text format. */
+    /** Appends a label value, escaped for Prometheus' text format. */
     static void escape(String value, StringBuilder to) {
         for (int i = 0; i < value.length(); i++) {
             char next = value.charAt(i);

@@ -18,11 +18,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What libraries log, print to standard error or throw in a thread of their own, as events ({@code internal_fault}): which of
- * them, and where in the code. Never their words, for a client's warning repeats what its server said, which may be anything,
- * a password too; the words of our own loggers are constants, and are told.
+ * Turns what libraries log, print to standard error or throw in their own threads into {@code internal_fault} events,
+ * which name the library and the place in the code. A library's message is never included, because a client's warning
+ * may repeat what its server said, even a password. The messages of Outrider's own loggers are constants, and are
+ * included.
  *
- * <p>Each source is told of once a minute at the most, and then with how often it had something to say meanwhile.
+ * <p>Each source is reported at most once a minute, with a count of its further messages.
  */
 public final class LibraryLog extends Handler {
     private static final String OURS = "org.bolabaden.outrider.";
@@ -34,7 +35,7 @@ public final class LibraryLog extends Handler {
 
     private final EventSink events;
     private final Duration pause;
-    // Who was told of within the last pause, and how often he had something to say since.
+    // The sources that were reported within the last pause, each with its number of messages since.
     private final Map<String, Integer> quiet = new HashMap<>();
 
     LibraryLog(EventSink events, Duration pause) {
@@ -43,7 +44,10 @@ public final class LibraryLog extends Handler {
         setLevel(Level.WARNING);
     }
 
-    /** From now on nothing else is written to standard error by this process but what its own commands say at their end. */
+    /**
+     * Redirects logging and standard error into events. From now on, only a command's own final message reaches
+     * standard error.
+     */
     public static void replaceStandardError(EventSink events) {
         LibraryLog log = new LibraryLog(events, PAUSE);
         Logger root = Logger.getLogger("");
@@ -56,7 +60,7 @@ public final class LibraryLog extends Handler {
         System.setErr(new PrintStream(log.new Printed(), true, StandardCharsets.UTF_8));
     }
 
-    /** For commands that run for a moment: what went wrong is what they say themselves. */
+    /** Turns logging off, for short-lived commands, which print their own errors. */
     public static void silence() {
         Logger.getLogger("").setLevel(Level.OFF);
     }
@@ -68,15 +72,15 @@ public final class LibraryLog extends Handler {
         }
         String source = String.valueOf(record.getLoggerName());
         boolean ours = source.startsWith(OURS);
-        String words = ours ? ": " + record.getMessage() : " has logged a warning";
-        tell(source, words + trace(record.getThrown()));
+        String message = ours ? ": " + record.getMessage() : " has logged a warning";
+        report(source, message + trace(record.getThrown()));
     }
 
     private void ended(String thread, Throwable fault) {
-        tell("thread " + thread, " has failed" + trace(fault));
+        report("thread " + thread, " has failed" + trace(fault));
     }
 
-    private void tell(String from, String what) {
+    private void report(String from, String what) {
         String source;
         synchronized (quiet) {
             source = quiet.containsKey(from) || quiet.size() < MOST_SOURCES ? from : OTHERS;
@@ -89,7 +93,7 @@ public final class LibraryLog extends Handler {
         Thread.ofVirtual().name("library-log").start(() -> sumUp(source));
     }
 
-    /** Until it had nothing to say for a whole pause. */
+    /** Reports a source's message count after each pause, until it has been silent for a whole pause. */
     private void sumUp(String source) {
         try {
             int count = 1;
@@ -112,7 +116,7 @@ public final class LibraryLog extends Handler {
         }
     }
 
-    /** Types and places in the code, without messages. */
+    /** Describes an exception and its causes by type and code location, without their messages. */
     private static String trace(@Nullable Throwable thrown) {
         List<String> causes = new ArrayList<>();
         for (Throwable cause = thrown; cause != null && causes.size() < MOST_CAUSES; cause = cause.getCause()) {
@@ -130,20 +134,20 @@ public final class LibraryLog extends Handler {
 
     @Override
     public void flush() {
-        // Events are written by their own thread.
+        // There is nothing to flush, because the event log's own thread writes the events.
     }
 
     @Override
     public void close() {
-        // The event log is closed by who made it.
+        // The event log is closed by its owner, not by this handler.
     }
 
-    /** Takes what is printed, and tells by whom. */
+    /** Replaces standard error. It discards the text and reports which class printed it. */
     private final class Printed extends OutputStream {
         @Override
         public void write(int any) {
             if (any == '\n') {
-                tell("standard error", " was printed to by " + printer());
+                report("standard error", " was printed to by " + printer());
             }
         }
 

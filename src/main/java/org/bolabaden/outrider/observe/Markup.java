@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.observe;
 
-/** Text for HTML and SVG. */
+/** Escapes text for HTML and SVG. */
 public final class Markup {
     private Markup() {}
 
-    /** Stays text between tags, and in an attribute with double quotes. */
+    /** Escapes text so that it stays text between tags and in a double-quoted attribute. */
     public static String text(String text) {
         return text.replace("&", "&amp;")
                 .replace("<", "&lt;")

@@ -1,13 +1,13 @@
 package org.bolabaden.outrider.observe;
 
 /**
- * Where the series of backends and services are shown, family by family, as they are made. Every other metric is a Micrometer
- * meter.
+ * Receives the series of backends and services, family by family, as they are produced. Every other metric is a
+ * Micrometer meter.
  *
- * <p>For one thread. A line is {@code sample(…)}, its labels, and {@code is(…)}.
+ * <p>Only one thread may use it. A sample is written by {@code sample(…)}, then its labels, then {@code is(…)}.
  */
 public interface MetricsWriter {
-    /** What a family's values mean. */
+    /** The Prometheus type of a metric family. */
     enum MetricType {
         COUNTER("counter"),
         GAUGE("gauge"),
@@ -20,13 +20,13 @@ public interface MetricsWriter {
             this.word = word;
         }
 
-        /** Prometheus' word for it. */
+        /** Returns the type's name in Prometheus' text format. */
         public String word() {
             return word;
         }
     }
 
-    /** Something that has series to show. */
+    /** A component that has series to write. */
     @FunctionalInterface
     interface Source {
         /**
@@ -45,7 +45,7 @@ public interface MetricsWriter {
      */
     void family(String name, MetricType type, String help);
 
-    /** Begins a family of values that come and go. */
+    /** Begins a family of gauges, whose values can rise and fall. */
     default void gauge(String name, String help) {
         family(name, MetricType.GAUGE, help);
     }
@@ -58,13 +58,13 @@ public interface MetricsWriter {
     /** Begins a sample of the family. */
     MetricsWriter sample();
 
-    /** Begins a sample of the family, whose name ends with that, such as {@code _sum}. */
+    /** Begins a sample whose name is the family's plus a suffix, such as {@code _sum}. */
     MetricsWriter sample(String ending);
 
-    /** The first labels of the sample. */
+    /** Adds shared labels as the first labels of the sample. */
     MetricsWriter labels(LabelSet shared);
 
-    /** A label of the sample; what a format reserves is escaped. */
+    /** Adds a label to the sample, and escapes the characters that the format reserves. */
     MetricsWriter label(String name, String value);
 
     /** Ends the sample with a whole number. */

@@ -1,9 +1,9 @@
 package org.bolabaden.outrider.observe;
 
 /**
- * What may be shown, and what may pass on to a proxy's configuration: characters that are seen, on one line. Whatever came
- * from outside goes through here before it becomes part of a message, so that nobody can forge a line of a log, drive a
- * terminal, hide text in one, or have us repeat a secret that he was sent ({@link SecretsInUse}).
+ * Makes text safe to show or to pass into a proxy's configuration: visible characters only, on one line. All text from
+ * outside passes through here before it becomes part of a message. So a remote party cannot forge a log line, control a
+ * terminal, hide text, or make Outrider repeat a secret that it was sent ({@link SecretsInUse}).
  */
 public final class PrintableText {
     private static final int BYTE = 0x100;
@@ -26,7 +26,8 @@ public final class PrintableText {
     }
 
     /**
-     * The text with every hidden character as its number, {@code \\x1b} or {@code \\u202e}: for a value that is quoted.
+     * Escapes every hidden character as its number, such as {@code \\x1b} or {@code \\u202e}. Use it for a value that
+     * is quoted.
      *
      * @param most characters of the text that are shown; an ellipsis stands for the others
      */
@@ -44,7 +45,8 @@ public final class PrintableText {
     }
 
     /**
-     * The text as one line, with a space for each run of hidden characters, and none at its ends: for what somebody said.
+     * Returns the text as one trimmed line, with a space for each run of hidden characters. Use it for another
+     * program's message.
      *
      * @param most characters of the line that are shown; an ellipsis stands for the others
      */
@@ -81,9 +83,9 @@ public final class PrintableText {
         return text.substring(0, units > 0 && Character.isHighSurrogate(text.charAt(units - 1)) ? units - 1 : units);
     }
 
-    /** Without secrets, and before it is cut: of one that is cut off, a part would be left. */
+    /** Removes secrets. This must happen before the text is cut, or part of a secret at the cut would remain. */
     private static String harmless(String text, int most) {
-        // Of a megabyte nobody sees more than its beginning.
+        // Only the beginning of a long text is searched, because no more than that is shown.
         int looked = (int) Math.min(text.length(), 2L * most + LONGEST_SECRET);
         return SecretsInUse.ALL.without(beginning(text, looked));
     }

@@ -8,11 +8,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What this process takes, under the names that Prometheus' own libraries give it: {@code process_cpu_seconds_total},
- * {@code process_resident_memory_bytes}, {@code process_open_fds} and {@code process_start_time_seconds}.
+ * The resource use of this process, under the names that Prometheus' own libraries give it:
+ * {@code process_cpu_seconds_total}, {@code process_resident_memory_bytes}, {@code process_open_fds} and
+ * {@code process_start_time_seconds}.
  *
- * <p>Quarkus' meters of the same have names that {@code promtool check metrics} complains about. What this system does not
- * tell has no series.
+ * <p>Quarkus' equivalent meters are not used, because {@code promtool check metrics} complains about their names. A
+ * value that the system does not provide has no series.
  */
 public final class ProcessMetrics {
     private static final Path SELF = Path.of("/proc/self");
@@ -21,7 +22,7 @@ public final class ProcessMetrics {
 
     private ProcessMetrics() {}
 
-    /** Shows them. */
+    /** Registers the process metrics. */
     public static void register(SampledMeters meters) {
         meters.counter(
                 "process.cpu.seconds",

@@ -8,20 +8,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What another program said, without what may be a secret in it. Programs repeat what they stumble over: a line of a
- * configuration, a URL with its user. The words that tell what is wrong stay.
+ * Removes possible secrets from another program's output. Programs quote what they fail on, such as a line of a
+ * configuration or a URL with its user. The words that explain the fault are kept.
  *
- * <p>Hidden are what stands behind a name such as {@code password}, in the output or in the file that the program was given,
- * users and queries of URLs, and all that looks generated.
+ * <p>It hides values that follow a name such as {@code password}, in the output or in the file that the program was
+ * given. It also hides the users and queries of URLs, and everything that looks generated.
  */
 public final class ProgramOutput {
     private static final String HIDDEN = "…";
     private static final int SHORTEST = 4;
-    // More than any message has; a program may say a line without end.
+    // The limit on a line's length, above that of any real message. A program may print a line that never ends.
     private static final int LONGEST = 1_000;
     private static final String NAMES = "pass(?:word|wd|phrase)?|pwd|secret|token|api[_-]?key|authorization"
             + "|credentials?|cookie|private[_-]?key";
-    // "password: x", "token=x": to the end of the quotes or of the line.
+    // Matches "password: x" or "token=x", up to the closing quote or the end of the line.
     private static final Pattern NAMED = Pattern.compile("(?i)(?<!unexpected )(?<![\\w-])([\\w-]*(?:" + NAMES
             + ")[\\w-]*[\"']?\\s*[:=]\\s*)(?:\"[^\"]*\"?|'[^']*'?|[^\\s\"'][^\"';]*)");
     private static final Pattern USER_OF_URL = Pattern.compile("://[^\\s'\"]*@");
@@ -34,7 +34,7 @@ public final class ProgramOutput {
     private static final int LONGEST_WORD = 40;
 
     private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)#.*");
-    // HAProxy has "auth NAME:PASSWORD" and "insecure-password X" without anything in between.
+    // In a file the separator is optional, because HAProxy writes "auth NAME:PASSWORD" and "insecure-password X".
     private static final Pattern NAMED_IN_FILE = Pattern.compile("(?i)(?<![\\w-])(?:auth(?![\\w-])|[\\w-]*(?:" + NAMES
             + ")[\\w-]*)[\"']?\\s*[:=]?\\s*(?:\"([^\"]*)\"?|'([^']*)'?|(?:(?:basic|bearer)\\\\? )?(\\S+))");
     private static final Pattern SCHEME = Pattern.compile("(?i)^(?:basic|bearer)\\\\? ");
@@ -45,14 +45,17 @@ public final class ProgramOutput {
         this.secrets = List.copyOf(secrets);
     }
 
-    /** Of a program that was given no file to judge. */
+    /** Returns the filter for a program that was not given a file to validate. */
     public static ProgramOutput ofAny() {
         return new ProgramOutput(List.of());
     }
 
-    /** Of one that was given this text to judge. */
+    /**
+     * Returns the filter for a program that was given this text to validate. It also hides the secrets found in the
+     * text.
+     */
     public static ProgramOutput about(String text) {
-        // The longest first, so that none is left over where it begins with another.
+        // Longer secrets are replaced first, so that no remainder is left where one begins with another.
         TreeSet<String> found = new TreeSet<>(
                 Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
         text.lines().forEach(line -> {
@@ -64,7 +67,7 @@ public final class ProgramOutput {
                         .flatMap(secret ->
                                 Stream.of(secret, SCHEME.matcher(secret).replaceFirst("")))
                         .flatMap(secret -> Stream.of(secret, secret.substring(secret.indexOf(':') + 1)))
-                        // An expression of a template stands for one, and is none.
+                        // A template expression is only a placeholder for a secret, so it is not hidden.
                         .filter(secret -> secret.length() >= SHORTEST && !secret.startsWith("{"))
                         .forEach(found::add);
             }
@@ -72,7 +75,7 @@ public final class ProgramOutput {
         return new ProgramOutput(List.copyOf(found));
     }
 
-    /** The line, as it may be shown. */
+    /** Returns the line with possible secrets hidden. */
     public String shown(String line) {
         String text = line.length() <= LONGEST ? line : PrintableText.beginning(line, LONGEST) + HIDDEN;
         text = USER_OF_URL.matcher(text).replaceAll("://");
@@ -84,7 +87,7 @@ public final class ProgramOutput {
         return WORD.matcher(text).replaceAll(word -> Matcher.quoteReplacement(withoutGenerated(word.group())));
     }
 
-    /** Of a path or a name with a generated part, the plain parts stay. */
+    /** Hides the generated-looking parts of a path or name, and keeps its plain parts. */
     private static String withoutGenerated(String word) {
         return PART.matcher(word).results().noneMatch(part -> isGenerated(part.group()))
                 ? word
@@ -92,7 +95,10 @@ public final class ProgramOutput {
                         .replaceAll(part -> PLAIN.matcher(part.group()).matches() ? part.group() : HIDDEN);
     }
 
-    /** Nobody thinks of a name that goes from letters to digits, or from small letters to capitals, three times. */
+    /**
+     * A word looks generated if it is very long, or switches three times between letters and digits or from lower to
+     * upper case.
+     */
     private static boolean isGenerated(String part) {
         return part.length() > LONGEST_WORD
                 || (part.length() >= 8

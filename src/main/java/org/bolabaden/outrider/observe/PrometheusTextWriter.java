@@ -6,8 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Prometheus' text format 0.0.4, written as the series are made: one buffer, whatever their number. 20,000 backends are
- * 126,000 lines; made at once they were 13.5 MB, and the collection of the whole heap that followed made checks late.
+ * Streams series in Prometheus' text format 0.0.4 through one buffer, however many there are. 20,000 backends give
+ * 126,000 lines. Built at once they took 13.5 MB, and the full garbage collection that followed delayed checks.
  */
 public final class PrometheusTextWriter implements MetricsWriter {
     private static final int BUFFER = 16_384;
@@ -19,7 +19,7 @@ public final class PrometheusTextWriter implements MetricsWriter {
     private String family = "";
     private boolean labelled;
 
-    /** A text that begins; what is written goes there, at the latest at {@link #flush()}. */
+    /** Creates a writer. Its output reaches the stream at the latest on {@link #flush()}. */
     public PrometheusTextWriter(OutputStream out) {
         this.out = out;
     }
@@ -77,7 +77,7 @@ public final class PrometheusTextWriter implements MetricsWriter {
     }
 
     /**
-     * Hands over what is left in the buffer.
+     * Writes the rest of the buffer to the stream.
      *
      * @throws UncheckedIOException when the reader has gone
      */
@@ -94,16 +94,16 @@ public final class PrometheusTextWriter implements MetricsWriter {
         text(labelled ? "} " : " ");
     }
 
-    /** Most is ASCII, and goes into the buffer as it is; what is not, or does not fit, takes the long way. */
-    private PrometheusTextWriter text(String words) {
-        int length = words.length();
+    /** Copies ASCII text straight into the buffer. Other text, or text that does not fit, takes the slower path. */
+    private PrometheusTextWriter text(String content) {
+        int length = content.length();
         if (length > BUFFER - used) {
-            return octets(words.getBytes(StandardCharsets.UTF_8));
+            return octets(content.getBytes(StandardCharsets.UTF_8));
         }
         for (int i = 0; i < length; i++) {
-            char next = words.charAt(i);
+            char next = content.charAt(i);
             if (next >= ASCII) {
-                return octets(words.getBytes(StandardCharsets.UTF_8));
+                return octets(content.getBytes(StandardCharsets.UTF_8));
             }
             buffer[used + i] = (byte) next;
         }

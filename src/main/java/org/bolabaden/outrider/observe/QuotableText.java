@@ -7,15 +7,19 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /**
- * Decides what of somebody's file a message may repeat: what looks like a name, a number or an address. Anything else may be a
- * secret that was pasted into the wrong line, and messages are read by whoever may ask for the status.
+ * Decides which parts of a user's file a message may quote: those that look like a name, a number or an address.
+ * Anything else may be a secret that was pasted into the wrong line, and any client that may read the status sees the
+ * messages.
  *
- * <p>A text is taken apart at the signs that join names. Each part must be a word, a number, or both side by side as in {@code
- * node1}; hexadecimal digits, base64 and generated passwords have parts that are none of these. Who guesses wrong here costs a
- * reader a look into the file, at the place that every message names.
+ * <p>A text is split at the characters that join names. Each part must be a word, a number, or both side by side as in
+ * {@code node1}. Hexadecimal digits, base64 and generated passwords have parts that are none of these. Hiding a
+ * harmless text only makes the reader look into the file, at the position that every message names.
  */
 public final class QuotableText {
-    /** So few characters help nobody, and most mistakes are as short. */
+    /**
+     * Texts this short are always quoted: so few characters are of no use to an attacker, and most mistakes are that
+     * short.
+     */
     private static final int SHORT = 5;
 
     private static final int LONGEST = 80;
@@ -32,7 +36,7 @@ public final class QuotableText {
     private static final Pattern PART = Pattern.compile("[^\\p{L}0-9]+");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,5}");
     private static final Pattern NUMBERED = Pattern.compile("\\p{L}{1,16}[0-9]{1,3}|[0-9]{1,5}\\p{L}{1,2}");
-    // One case, a capital at the front, or humps as programmers write them.
+    // Matches a word in one case, with an initial capital, or in camel case.
     private static final Pattern WORD = Pattern.compile(
             "\\p{Ll}{1,20}|\\p{Lu}{1,16}|(?=.{1,24}$)\\p{Lu}?\\p{Ll}+(?:\\p{Lu}\\p{Ll}{2,})*|[\\p{L}&&[^A-Za-z]]{1,24}");
     private static final Pattern KEY = Pattern.compile("[A-Za-z]+(?:[_-][A-Za-z]+)*");
@@ -44,7 +48,7 @@ public final class QuotableText {
 
     private QuotableText() {}
 
-    /** Whether it looks like a name, a word, an address, a path or a few of them. */
+    /** Returns whether the text looks like a name, a word, an address, a path or a few of those. */
     public static boolean isName(String text) {
         return text.length() <= SHORT
                 || (isPlain(text) && !CALLED_SECRET.matcher(text).matches());
@@ -63,35 +67,35 @@ public final class QuotableText {
         return text.indexOf(' ') >= 0 && text.chars().anyMatch(Character::isLetter);
     }
 
-    /** Whether it looks like an attempt at a number, a size, a share or a time. */
+    /** Returns whether the text looks like an attempt at a number, a size, a percentage or a duration. */
     public static boolean isAmount(String text) {
         return text.length() <= SHORT || AMOUNT.matcher(text).matches();
     }
 
-    /** Whether it looks like a key that its writer believes to exist. */
+    /** Returns whether the text looks like an attempt at a configuration key. */
     public static boolean isKey(String text) {
         return text.length() <= SHORT
                 || (text.length() <= LONGEST_KEY && KEY.matcher(text).matches() && arePlain(List.of(PART.split(text))));
     }
 
-    /** The text in quotes if it is a name, else how long it is. */
+    /** Returns the text in quotes if it looks like a name, and else a description of its length. */
     public static String name(String text) {
         return isName(text) ? "'" + text + "'" : length(text);
     }
 
-    /** What is said in the place of a text that is not shown. */
+    /** Describes a text by its length, for a message that must not quote it. */
     public static String length(String text) {
         return "a text of " + text.codePointCount(0, text.length()) + " characters";
     }
 
-    /** A name that the user chose, or an ellipsis in its place: for one of several in a row. */
+    /** Returns a user-chosen name, or an ellipsis if it may be a secret. Use it for one of several names in a row. */
     public static String part(String text) {
         return isPlain(text) ? text : "…";
     }
 
     /**
-     * The path of a file that is not there, with an ellipsis for each name in it that is none: somebody may have written the
-     * secret where the file with it belongs.
+     * Returns the path of a missing file, with an ellipsis for each part that does not look like a file name. The user
+     * may have written the secret itself in place of its file's path.
      */
     public static String missing(Path file) {
         String names = StreamSupport.stream(file.spliterator(), false)
@@ -100,7 +104,7 @@ public final class QuotableText {
         return file.isAbsolute() ? "/" + names : names;
     }
 
-    // "hunter2" is a password, "redis-2" and "redis2.txt" are files.
+    // A word with a number attached is hidden: "hunter2" is a password, but "redis-2" and "redis2.txt" are files.
     private static boolean isFileName(String name) {
         return isPlain(name)
                 && (name.length() <= SHORT || !NUMBERED.matcher(name).matches());
@@ -134,7 +138,9 @@ public final class QuotableText {
         return WORD.matcher(letters).matches() && isSpeakable(letters);
     }
 
-    /** "xkqzvb" is no word in any language that a name is taken from. */
+    /**
+     * Rejects letters with too many consonants in a row: "xkqzvb" is not a word in any language that names come from.
+     */
     private static boolean isSpeakable(String letters) {
         int consonants = 0;
         for (int at = 0; at < letters.length(); at++) {

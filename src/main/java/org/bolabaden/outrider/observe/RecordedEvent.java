@@ -3,7 +3,7 @@ package org.bolabaden.outrider.observe;
 import java.time.Instant;
 
 /**
- * An event with its place in time.
+ * An event with its sequence number and time.
  *
  * @param id counts up in this process, from 1
  * @param at when it was emitted

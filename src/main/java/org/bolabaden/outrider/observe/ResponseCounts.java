@@ -5,8 +5,8 @@ package org.bolabaden.outrider.observe;
  *
  * @param answered responses with a status below 500
  * @param failed responses of 5xx, and requests that ended with an error of the proxy
- * @param abandoned requests whose visitors left before a response came, where the proxy counts them
- * @param waiting requests that have no response so far, where the proxy tells; this number also falls
+ * @param abandoned requests whose clients left before a response came, where the proxy counts them
+ * @param waiting requests that have no response so far, where the proxy reports them; this number also falls
  */
 public record ResponseCounts(long answered, long failed, long abandoned, long waiting) {
     public static final ResponseCounts NONE = new ResponseCounts(0, 0, 0, 0);

@@ -17,11 +17,12 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Micrometer meters whose series come and go, such as one for each peer. A stage only says how to read the present values from
- * its snapshot. Meters are added and removed on the thread of whoever reads the metrics, so no stage waits for that.
+ * Micrometer meters whose series come and go, such as one for each peer. A stage only says how to read the present
+ * values from its snapshot. Meters are added and removed on the thread that reads the metrics, so no stage waits for
+ * that.
  *
- * <p>Micrometer's own {@code MultiGauge} has no counters, and replaces each meter when its value changes, so that a second
- * reader would miss series.
+ * <p>Micrometer's own {@code MultiGauge} has no counters, and replaces each meter when its value changes, so that a
+ * second reader would miss series.
  */
 public final class SampledMeters {
     private final MeterRegistry registry;
@@ -34,7 +35,7 @@ public final class SampledMeters {
             BiFunction<Tags, AtomicReference<Number>, Meter> register,
             Map<Tags, Series> series) {}
 
-    /** Registers nothing before the first {@link #refresh()}. */
+    /** Creates an empty set of meters. No meter is registered before the first {@link #refresh()}. */
     public SampledMeters(MeterRegistry registry) {
         this.registry = registry;
     }

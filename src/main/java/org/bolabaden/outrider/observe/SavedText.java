@@ -7,17 +7,17 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A file's text as editors save it: in UTF-8, or in UTF-16 as PowerShell's {@code >} and Notepad's "Unicode" do. A byte-order
- * mark is never part of it. The bytes say which it is, by the rules of YAML 1.2 (section 5.2); a code page such as
- * Windows-1252 cannot be told from another one, so that it is no text here.
+ * A file's text in the encodings that editors save: UTF-8, or UTF-16 as PowerShell's {@code >} and Notepad's "Unicode"
+ * write it. A byte-order mark is removed. The encoding is detected by the rules of YAML 1.2 (section 5.2). Code pages
+ * such as Windows-1252 cannot be told apart, so they are not accepted.
  *
- * @param text up to the first byte that is none
- * @param isWhole whether that is all of it
+ * @param text the text up to the first invalid byte
+ * @param isWhole whether all bytes were valid
  */
 public record SavedText(String text, boolean isWhole) {
     private static final char MARK = '\uFEFF';
 
-    /** Reads it strictly. */
+    /** Decodes the bytes strictly, and stops at the first invalid one. */
     public static SavedText of(byte[] bytes) {
         CharBuffer out = CharBuffer.allocate(bytes.length + 1);
         boolean failed = charset(bytes)
@@ -29,7 +29,7 @@ public record SavedText(String text, boolean isWhole) {
         return new SavedText(unmarked(out.flip().toString()), !failed);
     }
 
-    /** Reads a file of which only the ASCII counts: what is no text, such as a comment in Latin-1, becomes U+FFFD. */
+    /** Decodes a file in which only ASCII matters. Invalid bytes, such as a comment in Latin-1, become U+FFFD. */
     public static String ofAscii(byte[] bytes) {
         return unmarked(new String(bytes, charset(bytes)));
     }

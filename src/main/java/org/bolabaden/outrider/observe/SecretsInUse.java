@@ -18,18 +18,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The secrets that this process has read, so that none gets into what it says: whoever is sent one may repeat it, whole or cut
- * off, in an error, a certificate or a page, and a message is made in a hundred places. {@link PrintableText} hides them.
+ * The secrets that this process has read, so that none appears in its output. A server that is sent a secret may repeat
+ * it, whole or in part, in an error, a certificate or a page, and messages are built in a hundred places.
+ * {@link PrintableText} hides the secrets.
  *
- * <p>Hidden is each secret that stands there whole, and eight characters of one in a row where they look made up: of {@code
- * redis-main-7Qx9} that is the end, for the rest may be the name of a service. Also in base64, as a part of a URL or of JSON,
- * and in capitals.
+ * <p>A whole secret is hidden, and so are any eight consecutive characters of one that look random. Of
+ * {@code redis-main-7Qx9} that is the end, since the rest may be a service's name. Secrets are also found in base64, in
+ * URL or JSON encoding, and in upper case.
  *
- * <p>The one thing here that is the process': a secret belongs to whoever reads it, and is to be kept out of everything. Safe for
- * use by several threads.
+ * <p>This is the only process-wide state in this package, because a secret that one stage reads must be kept out of the
+ * output of all. The class is thread-safe.
  */
 public final class SecretsInUse {
-    /** The process'. */
+    /** The secrets of the whole process. */
     public static final SecretsInUse ALL = new SecretsInUse();
 
     static final String HIDDEN = "…";
@@ -37,7 +38,7 @@ public final class SecretsInUse {
 
     private static final int SHORTEST = 4;
     private static final int LONGEST = 1_024;
-    // A password that is exchanged every day, for three months.
+    // The number of secrets kept, enough for a password that changes daily for three months.
     private static final int MOST = 100;
     private static final int LONGEST_WORD = 16;
     private static final int MARKS = 1 << 16;
@@ -49,7 +50,7 @@ public final class SecretsInUse {
 
     SecretsInUse() {}
 
-    /** Keeps it out of all that is said from now on. A URL is one by its user, path and query, not by its host. */
+    /** Hides the secret in all output from now on. Of a URL, the user, path and query are secret, but not the host. */
     public void add(String secret) {
         String text = secret.strip();
         if (text.length() < SHORTEST
@@ -70,7 +71,9 @@ public final class SecretsInUse {
         }
     }
 
-    /** Who has such a password has none, and hiding it would hide half of what is said. */
+    /**
+     * A short or common word is not treated as a secret: it protects nothing, and hiding it would garble many messages.
+     */
     private static boolean isWord(String text) {
         return text.chars().allMatch(Character::isLetter)
                 && (text.length() < PART || OWN_WORDS.contains(text.toLowerCase(Locale.ROOT)));
@@ -83,11 +86,11 @@ public final class SecretsInUse {
         }
         return Stream.of(Optional.ofNullable(url.group(1)).orElse(""), url.group(2))
                 .flatMap(part -> PIECE.matcher(part).results().map(MatchResult::group))
-                // "webhooks" is no secret.
+                // Plain short parts of a URL, such as "webhooks", are not secret.
                 .filter(piece -> piece.chars().anyMatch(Character::isDigit) || piece.length() >= LONGEST_WORD);
     }
 
-    /** As it may be written, in small letters. */
+    /** Returns the encodings in which the secret may appear, in lower case. */
     private static Set<String> forms(String secret) {
         Set<String> forms = new HashSet<>(List.of(
                 secret,
@@ -95,7 +98,7 @@ public final class SecretsInUse {
                 URLEncoder.encode(secret, StandardCharsets.UTF_8).replace("+", "%20"),
                 secret.replace("\\", "\\\\").replace("\"", "\\\"")));
         byte[] bytes = secret.getBytes(StandardCharsets.UTF_8);
-        // Behind "user:" it begins at any of the three bytes that four characters stand for.
+        // After a prefix such as "user:", the secret may begin at any of the three bytes of a base64 group.
         for (int before = 0; before < 3; before++) {
             byte[] shifted = new byte[before + bytes.length];
             System.arraycopy(bytes, 0, shifted, before, bytes.length);
@@ -118,12 +121,12 @@ public final class SecretsInUse {
         return now.secrets().isEmpty() || text.length() < SHORTEST ? text : now.without(text);
     }
 
-    /** What is looked for; never changed. */
+    /** An immutable index of the secrets to search for. */
     private static final class Known {
         private final Map<String, Set<String>> secrets;
         private final Set<String> whole = new HashSet<>();
         private final Set<String> parts = new HashSet<>();
-        // Most texts have no secret, and are done with this alone.
+        // A quick filter on four characters, which rules out most texts without a full search.
         private final BitSet marks = new BitSet(MARKS);
 
         private Known(Map<String, Set<String>> secrets) {
@@ -146,7 +149,7 @@ public final class SecretsInUse {
             return secrets;
         }
 
-        // A name has seldom a digit between its letters.
+        // A part looks random if it mixes digits and letters, which names rarely do.
         private static boolean looksMadeUp(String part) {
             boolean digit = false;
             boolean letter = false;
@@ -157,7 +160,7 @@ public final class SecretsInUse {
             return digit && letter;
         }
 
-        /** Of the four characters there. */
+        /** Hashes the four characters at the given position. */
         private static int mark(String text, int at) {
             int hash = 0;
             for (int i = at; i < at + SHORTEST; i++) {
@@ -169,7 +172,8 @@ public final class SecretsInUse {
         private String without(String text) {
             String small = text.toLowerCase(Locale.ROOT);
             if (small.length() != text.length()) {
-                // A few capitals have small forms of another length: what is said in those is seen in small letters.
+                // A few capitals change length in lower case, which would shift the positions. Such a text is shown in
+                // lower case.
                 return without(small);
             }
             BitSet hidden = new BitSet();
@@ -194,7 +198,7 @@ public final class SecretsInUse {
             return longest;
         }
 
-        // "test" is not part of "latest".
+        // A short secret counts only as a whole word, so that "test" is not hidden inside "latest".
         private static boolean standsAlone(String text, int at, String form) {
             int end = at + form.length();
             return (at == 0 || !Character.isLetterOrDigit(text.charAt(at - 1)))

@@ -1,11 +1,11 @@
 package org.bolabaden.outrider.observe;
 
 /**
- * What a proxy has counted of a service, in all or within some time.
+ * A proxy's traffic counts for a service, in total or within a period.
  *
- * @param requests or sessions, where it speaks no HTTP
- * @param errors those of them that failed
- * @param sessions open now
+ * @param requests the requests, or the sessions of a service that is not HTTP
+ * @param errors how many of them failed
+ * @param sessions the sessions that are open now
  */
 public record Traffic(long requests, long errors, long sessions) {
     public static final Traffic NONE = new Traffic(0, 0, 0);

@@ -2,17 +2,20 @@ package org.bolabaden.outrider.observe;
 
 import java.util.function.Supplier;
 
-/** Something that is wrong for a while: told once when it begins, and once when it is over. Safe for several threads. */
+/**
+ * A problem that lasts for a while, and is reported once when it begins and once when it ends. The class is
+ * thread-safe.
+ */
 public final class Trouble {
     private final EventSink events;
     private boolean present;
 
-    /** Nothing is wrong yet. */
+    /** Creates the tracker with no problem present. */
     public Trouble(EventSink events) {
         this.events = events;
     }
 
-    /** It is wrong; the event is made and told when that is new. */
+    /** Records that the problem is present, and emits the event if it was not present before. */
     public synchronized void begins(Supplier<Event> event) {
         if (!present) {
             present = true;
@@ -20,7 +23,7 @@ public final class Trouble {
         }
     }
 
-    /** It is well; the event is made and told when it was wrong before. */
+    /** Records that the problem is gone, and emits the event if it was present before. */
     public synchronized void ends(Supplier<Event> event) {
         if (present) {
             present = false;
@@ -28,12 +31,12 @@ public final class Trouble {
         }
     }
 
-    /** It is well, which nobody needs to be told. */
+    /** Records that the problem is gone, without an event. */
     public synchronized void ends() {
         present = false;
     }
 
-    /** Whether it is wrong now. */
+    /** Returns whether the problem is present now. */
     public synchronized boolean isPresent() {
         return present;
     }

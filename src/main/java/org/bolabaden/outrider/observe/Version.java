@@ -8,7 +8,7 @@ import java.util.Properties;
 public final class Version {
     private Version() {}
 
-    /** The version that the build wrote down. */
+    /** Returns the version that the build recorded. */
     public static String number() {
         try (InputStream in = Version.class.getResourceAsStream("/outrider-version.properties")) {
             Properties properties = new Properties();

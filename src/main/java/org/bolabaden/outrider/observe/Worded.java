@@ -4,17 +4,23 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Constants whose word in the API, in files, events and metrics is their name in small letters: to rename one is a break. */
+/**
+ * An enum whose constants appear by their lower-case names in the API, files, events and metrics. Renaming a constant
+ * is therefore a breaking change.
+ */
 public interface Worded {
     /** The constant's name. */
     String name();
 
-    /** The word. */
+    /** Returns the constant's name in lower case. */
     default String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The one of these with that word; empty: none has it, as when a later release has more. */
+    /**
+     * Returns the constant with the given lower-case name. It is empty for an unknown name, such as one from a later
+     * release.
+     */
     static <E extends Worded> Optional<E> of(E[] constants, String word) {
         return Stream.of(constants).filter(one -> one.word().equals(word)).findFirst();
     }

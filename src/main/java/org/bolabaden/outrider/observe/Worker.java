@@ -6,14 +6,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A thread that works in turns until it is closed. It beats, so that one which is stuck is noticed; it outlives a bug in a
- * turn, and tells it once until a turn succeeds; and whoever has news wakes it before its pause is over.
+ * A thread that works in turns until it is closed. Its heartbeat shows if it is stuck. It survives a bug in a turn, and
+ * reports the bug once until a turn succeeds. Other threads can wake it before its pause is over.
  */
 public final class Worker implements AutoCloseable {
-    /** One turn. */
+    /** One turn of a worker's loop. */
     @FunctionalInterface
     public interface Turn {
-        /** Works, and says how long to pause unless {@linkplain Worker#wake() woken}. */
+        /** Does one turn of work, and returns how long to pause unless {@linkplain Worker#wake() woken}. */
         Duration run() throws InterruptedException;
     }
 
@@ -29,12 +29,12 @@ public final class Worker implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * Works once it is {@linkplain #start() started}.
+     * Creates a worker that runs once it is {@linkplain #start() started}.
      *
-     * @param longestTurn how long a turn may take at most: its own deadlines with a wide margin
+     * @param longestTurn the longest that a turn may take: its own deadlines plus a wide margin
      * @param afterFault the pause after a turn that threw
-     * @param patience how long closing waits for the turn at work before it interrupts it; zero: interrupts at once
-     * @param fault is told of a bug, once until a turn succeeds
+     * @param patience how long closing waits for the current turn before interrupting it; zero interrupts at once
+     * @param fault receives a bug, once until a turn succeeds
      */
     public Worker(
             String name,
@@ -52,17 +52,19 @@ public final class Worker implements AutoCloseable {
         this.beatNanos = Math.max(1, longestTurn.toNanos() / 4);
     }
 
-    /** Begins; once. */
+    /** Starts the worker's thread. Call it once. */
     public void start() {
         thread.start();
     }
 
-    /** The next turn begins at once, or right after the one at work. Never blocks; any thread. */
+    /**
+     * Makes the next turn begin at once, or right after the current one. It never blocks, and any thread may call it.
+     */
     public void wake() {
         news.release();
     }
 
-    /** Whether it is at work. */
+    /** Returns the heartbeat that shows whether the worker's thread is alive. */
     public Heartbeat heartbeat() {
         return heartbeat;
     }
@@ -104,9 +106,9 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Has it end after the turn at work, and waits that long for it.
+     * Asks the worker to stop after its current turn, and waits at most the given time.
      *
-     * @return whether it has ended, or never began
+     * @return whether the thread has ended or was never started
      */
     public boolean stop(Duration longest) {
         closed = true;
@@ -119,7 +121,7 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /** Ends after the turn at work, which is interrupted when it takes longer than the patience. */
+    /** Stops the worker after its current turn, and interrupts a turn that takes longer than the patience. */
     @Override
     public void close() {
         if (!stop(patience)) {

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.observe.LabelSet;
 import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.observe.MetricsWriter.MetricType;
 
-/** Collects the families that a source shows. */
+/** Collects the metric families that a source writes, as OTLP data. */
 final class CollectedFamilies implements MetricsWriter {
     private final MetricFrame frame;
     private final List<MetricData> done = new ArrayList<>();
@@ -35,18 +35,18 @@ final class CollectedFamilies implements MetricsWriter {
         this.frame = frame;
     }
 
-    /** All families that were shown and have a sample. */
+    /** Returns all families that were written and have at least one sample. */
     List<MetricData> all() {
         finish();
         return done;
     }
 
     @Override
-    public void family(String next, MetricType of, String words) {
+    public void family(String next, MetricType of, String description) {
         finish();
         name = next;
         type = of;
-        help = words;
+        help = description;
     }
 
     @Override
@@ -112,7 +112,10 @@ final class CollectedFamilies implements MetricsWriter {
         return points.getOrDefault(name + end, List.of());
     }
 
-    /** As counters of their own, sum and count would get {@code _total} on their way to Prometheus. */
+    /**
+     * Sends sum and count as one summary. As separate counters they would get {@code _total} on their way to
+     * Prometheus.
+     */
     private SummaryData summary() {
         Map<Attributes, Double> sums = new HashMap<>();
         endingIn("_sum").forEach(sum -> sums.put(sum.getAttributes(), sum.getValue()));

@@ -7,22 +7,22 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Trouble;
 
-/** Tells once when a signal cannot be delivered, and once when it can be again. */
+/** Emits one event when an OTLP signal cannot be delivered, and another when delivery works again. */
 final class DeliveryEvents {
     private final String signal;
     private final Trouble trouble;
 
     /**
-     * Nothing failed yet.
+     * Creates the reporter for one signal.
      *
-     * @param signal what is sent, for people
+     * @param signal the signal's name in messages, such as "metrics"
      */
     DeliveryEvents(EventSink events, String signal) {
         this.signal = signal;
         this.trouble = new Trouble(events);
     }
 
-    /** Looks at what becomes of a delivery. */
+    /** Reports the result of a delivery once it completes. */
     CompletableResultCode watch(CompletableResultCode delivery) {
         return delivery.whenComplete(() -> {
             if (delivery.isSuccess()) {

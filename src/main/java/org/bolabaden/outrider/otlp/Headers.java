@@ -10,27 +10,30 @@ import org.bolabaden.outrider.observe.SecretsInUse;
 import org.bolabaden.outrider.observe.Trouble;
 import org.bolabaden.outrider.secret.SecretFile;
 
-/** The headers that a receiver wants, read from their file at each delivery, so that a secret can be changed. */
+/**
+ * The headers that the OTLP collector requires. They are read from their file at each delivery, so that a secret can be
+ * changed.
+ */
 final class Headers {
     private static final int LONGEST = 65_536;
 
     private final Path file;
     private final Trouble unreadable;
 
-    /** Those of a file with one {@code Name: value} a line. */
+    /** Uses a file that has one {@code Name: value} per line. */
     Headers(Path file, EventSink events) {
         this.file = file;
         this.unreadable = new Trouble(events);
     }
 
-    /** All of them; none when the file cannot be read, which is told once. */
+    /** Returns the headers. If the file cannot be read, that is reported once and no header is returned. */
     Map<String, String> read() {
         Map<String, String> headers = new HashMap<>();
         try {
             for (String line : SecretFile.read(file, LONGEST).lines().toList()) {
                 int colon = line.indexOf(':');
                 if (colon > 0) {
-                    // "Bearer" is none, what stands behind it is.
+                    // Only the value after a scheme such as "Bearer" is a secret.
                     SecretsInUse.ALL.add(line.substring(colon + 1).strip().replaceFirst("^[A-Za-z]+ +", ""));
                     headers.put(
                             line.substring(0, colon).strip(),

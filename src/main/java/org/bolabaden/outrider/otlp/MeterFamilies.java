@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.observe.MetricsWriter.MetricType;
 
-/** Turns the meters of a Prometheus registry into what OTLP has. */
+/** Converts the meters of a Prometheus registry to OTLP metrics. */
 record MeterFamilies(CollectorRegistry registry) {
     private static final String BOUND = "le";
 
@@ -41,7 +41,7 @@ record MeterFamilies(CollectorRegistry registry) {
         boolean counter = family.type == Collector.Type.COUNTER;
         to.family(family.name, counter ? MetricType.COUNTER : MetricType.GAUGE, family.help);
         for (Sample sample : family.samples) {
-            // A counter's birth is a sample of its family too.
+            // Skip the sample with the counter's creation time, which Prometheus puts in the same family.
             if (!sample.name.endsWith("_created")) {
                 to.sample();
                 for (int i = 0; i < sample.labelNames.size(); i++) {
@@ -52,7 +52,7 @@ record MeterFamilies(CollectorRegistry registry) {
         }
     }
 
-    /** One series of a histogram, as its samples come: Prometheus counts each bucket with all that are below it. */
+    /** Builds one histogram series from its samples. Prometheus' buckets are cumulative, but OTLP's are not. */
     private static final class Series {
         private final List<Double> bounds = new ArrayList<>();
         private final List<Long> counts = new ArrayList<>();

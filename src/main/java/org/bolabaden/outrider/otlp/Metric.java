@@ -7,9 +7,10 @@ import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.resources.Resource;
 
 /**
- * A family of series as OTLP has it; its parts have the names that {@link MetricData} gives them.
+ * A metric family for OTLP. Its components are named after the methods of {@link MetricData}.
  *
- * @param getName as {@code /metrics} has it; a counter's is without {@code _total}, which who reads OTLP for Prometheus adds
+ * @param getName the name as in {@code /metrics}, but without a counter's {@code _total}, which is added again on the
+ *     way to Prometheus
  */
 record Metric(
         Resource getResource,

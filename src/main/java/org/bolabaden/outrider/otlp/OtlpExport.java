@@ -34,8 +34,8 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.NodeSettings.Otlp;
 
 /**
- * Sends metrics, traces and logs to a collector over OTLP/HTTP (protobuf, as of OTLP 1.x), in the background: what is told
- * to it never waits, queues are bounded, and what a collector does not take in time is lost.
+ * Sends metrics, traces and logs to a collector over OTLP/HTTP (protobuf, as of OTLP 1.x), in the background. Callers
+ * never wait, queues are bounded, and data that the collector does not accept in time is lost.
  */
 @RegisterForReflection(classNames = "io.opentelemetry.exporter.sender.jdk.internal.JdkHttpSenderProvider")
 public final class OtlpExport implements AutoCloseable {
@@ -48,20 +48,20 @@ public final class OtlpExport implements AutoCloseable {
     private final OpenTelemetrySdk sdk;
     private final Optional<VerdictSpans> spans;
     private final Runnable unfollow;
-    private VerdictTraces ways;
+    private VerdictTraces traces;
 
     /**
      * All series of this process.
      *
-     * @param meters those that are kept
-     * @param sources those that are made anew each time
+     * @param meters the meters of Micrometer
+     * @param sources the series that are generated for each export
      */
     public record Series(CollectorRegistry meters, Supplier<List<MetricsWriter.Source>> sources) {}
 
     private OtlpExport(
             NodeSettings settings, URI endpoint, String version, EventLog events, Series series, InstantSource clock) {
         this.clock = clock;
-        this.ways = new VerdictTraces(settings.haproxy().socket().isPresent());
+        this.traces = new VerdictTraces(settings.haproxy().socket().isPresent());
         Otlp otlp = settings.otlp();
         Resource resource = Resource.builder()
                 .put("service.name", "outrider")
@@ -94,10 +94,10 @@ public final class OtlpExport implements AutoCloseable {
                 : () -> {};
     }
 
-    /** Whom all of it goes to. */
+    /** The collector to which all signals are sent. */
     private record Receiver(URI endpoint, Supplier<Map<String, String>> headers) {
         String path(String signal) {
-            // Some write down the URL of one signal.
+            // Remove a signal's path, because some users configure the URL of a single signal.
             String base = endpoint.getRawPath().replaceFirst("(/v1/(metrics|traces|logs))?/*$", "");
             return endpoint.getScheme() + "://" + endpoint.getRawAuthority() + base + "/v1/" + signal
                     + (endpoint.getRawQuery() == null ? "" : "?" + endpoint.getRawQuery());
@@ -105,9 +105,9 @@ public final class OtlpExport implements AutoCloseable {
     }
 
     /**
-     * Begins to send; empty: no collector is configured, and nothing of this is loaded.
+     * Starts the export. Without a configured collector, it returns empty and loads none of the SDK.
      *
-     * @param version ours
+     * @param version Outrider's version
      */
     public static Optional<OtlpExport> start(
             NodeSettings settings, String version, EventLog events, Series series, InstantSource clock) {
@@ -159,13 +159,13 @@ public final class OtlpExport implements AutoCloseable {
                         PeriodicMetricReader.builder(new WatchedMetrics(to, new DeliveryEvents(events, "metrics")))
                                 .setInterval(interval)
                                 .build())
-                .registerMetricProducer(of -> look(
+                .registerMetricProducer(of -> collect(
                         new MetricFrame(of, InstrumentationScopeInfo.create(SCOPE), began, nanos(clock.instant())),
                         series))
                 .build();
     }
 
-    private static List<MetricData> look(MetricFrame frame, Series series) {
+    private static List<MetricData> collect(MetricFrame frame, Series series) {
         List<MetricData> all = new ArrayList<>(new MeterFamilies(series.meters()).all(frame));
         CollectedFamilies families = new CollectedFamilies(frame);
         series.sources().get().forEach(source -> source.write(families));
@@ -178,15 +178,15 @@ public final class OtlpExport implements AutoCloseable {
     }
 
     /**
-     * A verdict changed. Any thread.
+     * Starts the trace of a changed verdict. Any thread may call this.
      *
-     * @param last the check that decided it; empty: none did
+     * @param last the check that decided the verdict; empty if no check did
      */
     public void judged(VerdictChange change, Optional<ProbeResult> last) {
         if (spans.isEmpty() || change.before().status() == change.after().status()) {
             return;
         }
-        VerdictTrace way = new VerdictTrace(
+        VerdictTrace trace = new VerdictTrace(
                 VerdictSpans.about(change),
                 last.map(check -> new VerdictTrace.Span(
                         check.at(), check.at().plusNanos(check.timings().total()))),
@@ -194,27 +194,27 @@ public final class OtlpExport implements AutoCloseable {
                 Optional.empty(),
                 Optional.empty());
         synchronized (this) {
-            ways = ways.judged(way);
+            traces = traces.judged(trace);
         }
     }
 
     /**
-     * A plan was made. Any thread.
+     * Records in the traces that a plan was made. Any thread may call this.
      *
-     * @param began when it looked at the verdicts
+     * @param began when the planner read the verdicts
      */
     public void planned(long sequence, Instant began) {
         write(take(before -> before.planned(sequence, began, clock.instant())));
     }
 
-    /** HAProxy was read to follow that plan. Any thread. */
+    /** Records in the traces that HAProxy was confirmed to follow the given plan. Any thread may call this. */
     public void proven(long sequence) {
         write(take(before -> before.proven(sequence, clock.instant())));
     }
 
     private synchronized List<VerdictTrace> take(java.util.function.Function<VerdictTraces, VerdictTraces.Step> turn) {
-        VerdictTraces.Step step = turn.apply(ways);
-        ways = step.next();
+        VerdictTraces.Step step = turn.apply(traces);
+        traces = step.next();
         return step.done();
     }
 
@@ -222,7 +222,7 @@ public final class OtlpExport implements AutoCloseable {
         spans.ifPresent(to -> done.forEach(to::write));
     }
 
-    /** Sends what is left, for two seconds at the most. */
+    /** Sends the remaining data, for at most two seconds. */
     @Override
     public void close() {
         unfollow.run();

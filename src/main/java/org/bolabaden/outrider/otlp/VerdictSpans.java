@@ -8,7 +8,10 @@ import io.opentelemetry.context.Context;
 import java.time.Instant;
 import org.bolabaden.outrider.health.VerdictChange;
 
-/** Writes a verdict's way as a trace: {@code verdict} over {@code check}, {@code plan} and {@code apply}. */
+/**
+ * Writes a verdict's progress as a trace: a {@code verdict} span with the children {@code check}, {@code plan} and
+ * {@code apply}.
+ */
 record VerdictSpans(Tracer tracer) {
     private static final AttributeKey<String> SERVICE = AttributeKey.stringKey("outrider.service");
     private static final AttributeKey<String> BACKEND = AttributeKey.stringKey("outrider.backend");
@@ -27,21 +30,21 @@ record VerdictSpans(Tracer tracer) {
                 .build();
     }
 
-    void write(VerdictTrace way) {
+    void write(VerdictTrace trace) {
         Span root = tracer.spanBuilder("verdict")
                 .setNoParent()
-                .setStartTimestamp(way.began())
-                .setAllAttributes(way.about())
+                .setStartTimestamp(trace.began())
+                .setAllAttributes(trace.about())
                 .startSpan();
-        root.addEvent("judged", way.judged());
+        root.addEvent("judged", trace.judged());
         Context inside = Context.root().with(root);
-        way.check().ifPresent(check -> child(inside, "check", check.began(), check.ended(), Attributes.empty()));
-        way.planned().ifPresent(plan -> {
+        trace.check().ifPresent(check -> child(inside, "check", check.began(), check.ended(), Attributes.empty()));
+        trace.planned().ifPresent(plan -> {
             Attributes number = Attributes.of(PLAN, plan.sequence());
             child(inside, "plan", plan.made().began(), plan.made().ended(), number);
-            way.proven().ifPresent(at -> child(inside, "apply", plan.made().ended(), at, number));
+            trace.proven().ifPresent(at -> child(inside, "apply", plan.made().ended(), at, number));
         });
-        root.end(way.ended());
+        root.end(trace.ended());
     }
 
     private void child(Context parent, String name, Instant began, Instant ended, Attributes attributes) {

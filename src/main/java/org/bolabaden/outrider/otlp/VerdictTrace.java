@@ -5,13 +5,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One verdict's way from the check that decided it to the proof that HAProxy follows it.
+ * The progress of one verdict, from the check that decided it to the confirmation that HAProxy follows it.
  *
  * @param about what changed, and why
- * @param check when the deciding check began and ended; empty: no check did
+ * @param check when the deciding check began and ended; empty if no check decided it
  * @param judged when the verdict changed
- * @param planned the plan that has it; empty: none yet
- * @param proven when HAProxy was read to follow that plan; empty: not yet, or there is no HAProxy
+ * @param planned the plan that includes the verdict; empty if there is none yet
+ * @param proven when HAProxy was confirmed to follow that plan; empty if not yet, or if there is no HAProxy
  */
 record VerdictTrace(
         Attributes about, Optional<Span> check, Instant judged, Optional<PlanOf> planned, Optional<Instant> proven) {

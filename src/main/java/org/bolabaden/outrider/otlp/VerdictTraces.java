@@ -5,41 +5,41 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The verdicts that are on their way. Pure, and bounded: of more than {@value #MOST} the oldest are given up, as they are
- * when HAProxy is away.
+ * The verdicts whose traces are not complete yet. The record is immutable and bounded: beyond {@value #MOST}, as when
+ * HAProxy is down, the oldest are dropped.
  *
- * @param haproxy whether there is one to follow; without one the way ends with the plan
- * @param unplanned those that no plan has yet, the oldest first
- * @param unproven those of plans that HAProxy was not read to follow yet, the oldest first
+ * @param haproxy whether there is an HAProxy; without one, a trace ends with the plan
+ * @param unplanned the verdicts that no plan includes yet, the oldest first
+ * @param unproven the verdicts in plans that HAProxy is not yet confirmed to follow, the oldest first
  */
 record VerdictTraces(boolean haproxy, List<VerdictTrace> unplanned, List<VerdictTrace> unproven) {
     static final int MOST = 1_000;
 
-    /** Nothing is on its way. */
+    /** Creates the state with no open trace. */
     VerdictTraces(boolean haproxy) {
         this(haproxy, List.of(), List.of());
     }
 
-    /** What is on its way afterwards, and what came to its end. */
+    /** The result of a step: the traces that are still open, and those that it completed. */
     record Step(VerdictTraces next, List<VerdictTrace> done) {}
 
-    VerdictTraces judged(VerdictTrace way) {
-        return new VerdictTraces(haproxy, latest(unplanned, List.of(way)), unproven);
+    VerdictTraces judged(VerdictTrace trace) {
+        return new VerdictTraces(haproxy, latest(unplanned, List.of(trace)), unproven);
     }
 
     /**
-     * A plan was made; it has every verdict that was there when it began.
+     * Records a plan, which includes every verdict that existed when the planner began.
      *
-     * @param began when it looked at the verdicts
+     * @param began when the planner read the verdicts
      */
     Step planned(long sequence, Instant began, Instant ended) {
         List<VerdictTrace> had = new ArrayList<>();
         List<VerdictTrace> left = new ArrayList<>();
-        for (VerdictTrace way : unplanned) {
-            if (way.judged().isAfter(began)) {
-                left.add(way);
+        for (VerdictTrace trace : unplanned) {
+            if (trace.judged().isAfter(began)) {
+                left.add(trace);
             } else {
-                had.add(way.planned(sequence, began, ended));
+                had.add(trace.planned(sequence, began, ended));
             }
         }
         return haproxy
@@ -47,15 +47,15 @@ record VerdictTraces(boolean haproxy, List<VerdictTrace> unplanned, List<Verdict
                 : new Step(new VerdictTraces(false, left, List.of()), had);
     }
 
-    /** HAProxy was read to follow that plan, and so every one before it. */
+    /** Records that HAProxy was confirmed to follow the given plan, and so all earlier ones. */
     Step proven(long sequence, Instant at) {
         List<VerdictTrace> done = new ArrayList<>();
         List<VerdictTrace> left = new ArrayList<>();
-        for (VerdictTrace way : unproven) {
-            if (way.planned().filter(plan -> plan.sequence() <= sequence).isPresent()) {
-                done.add(way.proven(at));
+        for (VerdictTrace trace : unproven) {
+            if (trace.planned().filter(plan -> plan.sequence() <= sequence).isPresent()) {
+                done.add(trace.proven(at));
             } else {
-                left.add(way);
+                left.add(trace);
             }
         }
         return new Step(new VerdictTraces(haproxy, unplanned, left), done);

@@ -7,7 +7,7 @@ import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import java.util.Collection;
 
-/** Sends series, and notices when that fails. */
+/** Exports metrics over OTLP, and reports when that fails. */
 record WatchedMetrics(MetricExporter to, DeliveryEvents outage) implements MetricExporter {
     @Override
     public AggregationTemporality getAggregationTemporality(InstrumentType type) {

@@ -5,7 +5,7 @@ import io.opentelemetry.sdk.logs.data.LogRecordData;
 import io.opentelemetry.sdk.logs.export.LogRecordExporter;
 import java.util.Collection;
 
-/** Sends log records, and notices when that fails. */
+/** Exports log records over OTLP, and reports when that fails. */
 record WatchedRecords(LogRecordExporter to, DeliveryEvents outage) implements LogRecordExporter {
     @Override
     public CompletableResultCode export(Collection<LogRecordData> records) {

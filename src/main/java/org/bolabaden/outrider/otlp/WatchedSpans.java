@@ -5,7 +5,7 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.util.Collection;
 
-/** Sends spans, and notices when that fails. */
+/** Exports spans over OTLP, and reports when that fails. */
 record WatchedSpans(SpanExporter to, DeliveryEvents outage) implements SpanExporter {
     @Override
     public CompletableResultCode export(Collection<SpanData> spans) {

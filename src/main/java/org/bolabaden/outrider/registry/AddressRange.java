@@ -5,17 +5,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Addresses that begin alike: {@code 10.8.0.0/24}, or one alone.
+ * A range of IP addresses, such as {@code 10.8.0.0/24}, or a single address.
  *
- * @param first one of them
- * @param bits how many bits they have in common
+ * @param first an address in the range
+ * @param bits the length of the prefix
  */
 public record AddressRange(InetAddress first, int bits) {
-    /** The addresses that no visitor from the internet has, as both proxies read them. */
+    /**
+     * The private ranges, from which no client on the internet comes, in a form that both HAProxy and Traefik accept.
+     */
     public static final List<String> PRIVATE =
             List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "127.0.0.0/8", "fc00::/7", "::1");
 
-    /** Reads the written form; empty: it is none. */
+    /** Parses an address or a CIDR range. Returns empty if the text is neither. */
     public static Optional<AddressRange> parse(String text) {
         int slash = text.indexOf('/');
         String address = slash < 0 ? text : text.substring(0, slash);
@@ -32,19 +34,19 @@ public record AddressRange(InetAddress first, int bits) {
                 .map(number -> new AddressRange(first, number));
     }
 
-    /** Whether one of the written ranges has that address. */
+    /** Returns whether one of the ranges, given as text, contains the address. */
     public static boolean areWith(InetAddress address, List<String> ranges) {
         return ranges.stream().flatMap(range -> parse(range).stream()).anyMatch(range -> range.has(address));
     }
 
-    /** Whether one of the written ranges has all addresses of this one. */
+    /** Returns whether one of the ranges, given as text, contains this whole range. */
     public boolean isWithin(List<String> ranges) {
         return ranges.stream()
                 .flatMap(range -> parse(range).stream())
                 .anyMatch(range -> range.bits <= bits && range.has(first));
     }
 
-    /** Whether that address is one of them. */
+    /** Returns whether this range contains the address. */
     boolean has(InetAddress address) {
         byte[] one = first.getAddress();
         byte[] other = address.getAddress();
@@ -60,7 +62,7 @@ public record AddressRange(InetAddress first, int bits) {
         return true;
     }
 
-    /** As both proxies read it. */
+    /** Returns the range in CIDR notation, which both HAProxy and Traefik accept. */
     @Override
     public String toString() {
         return first.getHostAddress() + "/" + bits;

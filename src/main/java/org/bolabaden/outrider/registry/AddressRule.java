@@ -7,34 +7,35 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Which addresses of the names in a registry this node connects to, its proxies included. Asked at each look-up.
+ * Decides which addresses of a host name in the registry this node and its proxies may connect to. The rule is applied
+ * at each DNS lookup.
  *
- * @param rights what the registry may do at the moment
- * @param isOwn whether a host is a name of this node, which costs a walk through the registry
+ * @param rights the registry's current rights
+ * @param isOwn tests whether a host is a name of this node, which costs a walk through the registry
  */
 public record AddressRule(Supplier<RegistryRights> rights, Predicate<String> isOwn) {
-    /** All of them. */
+    /** The rule that allows every address. */
     public static final AddressRule ANY = new AddressRule(() -> RegistryRights.EVERYTHING, host -> false);
 
-    /** What an exception says where none is left. */
+    /** The message of the exception that is thrown when a name has no allowed address. */
     public static final String LOOPBACK = "leads to this node's loopback, which the registry may not use";
 
-    /** As that node's settings have it at the moment. */
+    /** Returns the rule that follows the node's current settings and registry. */
     public static AddressRule of(Supplier<NodeSettings> settings, Supplier<Registry> registry) {
         return new AddressRule(
                 () -> settings.get().rights(),
                 host -> registry.get().isSelf(new NodeName(host), settings.get().node()));
     }
 
-    /** Whether there are addresses that may not be used. */
+    /** Returns whether the rule forbids any addresses. */
     public boolean isLimited() {
         return !rights.get().useLoopback();
     }
 
     /**
-     * Those that may be used, one at least.
+     * Returns the allowed addresses among those found for the host. There is at least one.
      *
-     * @throws UnknownHostException when the name leads to none such, with {@link #LOOPBACK} as its message
+     * @throws UnknownHostException when no address is allowed, with {@link #LOOPBACK} as its message
      */
     public List<InetAddress> require(String host, List<InetAddress> found) throws UnknownHostException {
         RegistryRights may = rights.get();
@@ -48,9 +49,10 @@ public record AddressRule(Supplier<RegistryRights> rights, Predicate<String> isO
     }
 
     /**
-     * The same for a name that a proxy looks up for itself, and may take any address of.
+     * Requires that all addresses of a name are allowed, because a proxy resolves the name itself and may use any of
+     * them.
      *
-     * @throws UnknownHostException when one of the addresses may not be used, with {@link #LOOPBACK} as its message
+     * @throws UnknownHostException when an address is not allowed, with {@link #LOOPBACK} as its message
      */
     public List<InetAddress> requireForProxies(List<InetAddress> found) throws UnknownHostException {
         if (!rights.get().mayBeTaken(found)) {

@@ -3,23 +3,30 @@ package org.bolabaden.outrider.registry;
 import java.util.List;
 
 /**
- * How much a route cares for the visitor's address, where a request reaches it through another node.
+ * How a route depends on the client's address when a request reaches it through another node. The owner is the node
+ * that runs the route's container.
  *
- * @param allowed the ranges of its one address list, which the first node can apply in the owner's place; empty: it has no such list
- * @param ownerOnly whether the owner itself has to see the visitor's address, so that the hop by headers will not do
- * @param forwarded whether it reads that address from X-Forwarded-For, which the owner keeps only from a node's own address
+ * @param allowed the ranges of the route's single IP allow list, which the first node can apply for the owner; empty if
+ *     there is no such list
+ * @param ownerOnly whether the owner itself must see the client's address, so that forwarding it in headers is not
+ *     enough
+ * @param forwarded whether the route reads the address from X-Forwarded-For, which the owner accepts only from a node's
+ *     own address
  */
 public record AddressTerms(List<String> allowed, boolean ownerOnly, boolean forwarded) {
     public AddressTerms {
         allowed = List.copyOf(allowed);
     }
 
-    /** Whether the owner has to refuse requests of nodes that have not taken care of the address. */
+    /** Returns whether the route's owner must refuse requests from nodes that did not handle the client's address. */
     public boolean matter() {
         return ownerOnly || forwarded || !allowed.isEmpty();
     }
 
-    /** What a request that comes by headers must have in {@link Hops#LIST}; empty: nothing. */
+    /**
+     * Returns the value that {@link Hops#LIST} must have in a request that is forwarded with headers, or "" if none is
+     * required.
+     */
     public String ticket() {
         return ownerOnly ? Hops.OF_NODE : Hops.list(allowed);
     }

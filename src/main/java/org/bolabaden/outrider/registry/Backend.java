@@ -4,17 +4,17 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * One place where a service runs, or is reached.
+ * One backend of a service: a place where the service runs or is reached.
  *
- * @param id its name
- * @param node the host it runs on: the {@code nodes:} entry that it names, or its host itself
- * @param address where the connection really goes: the node's {@code address:} when it has one, else the host of the id
- * @param local whether that node is this one
- * @param weight its share of the pool
- * @param url set when it is reached through that node's own edge, {@code http} or {@code https}
- * @param upstreamTls how its certificate is verified, when it is reached by {@code https}
- * @param check how it is checked
- * @param wire what is spoken to it
+ * @param id the backend's name
+ * @param node the node that it runs on: the {@code nodes:} entry that it names, or else its own host
+ * @param address where connections really go: the node's {@code address:} if it has one, else the host of the id
+ * @param local whether the backend runs on this node
+ * @param weight its share of the pool's traffic
+ * @param url set if the backend is reached through its node's own proxy, by {@code http} or {@code https}
+ * @param upstreamTls how its certificate is verified if it is reached by {@code https}
+ * @param check its health check
+ * @param wire the protocol that proxies and checks use with it
  */
 public record Backend(
         BackendId id,
@@ -27,7 +27,7 @@ public record Backend(
         Check check,
         WireProtocol wire) {
 
-    /** One that is spoken to plainly, or as its URL says. */
+    /** Creates a backend without special protocol settings. It uses TLS only if its URL says so. */
     public Backend(
             BackendId id,
             NodeName node,
@@ -40,18 +40,18 @@ public record Backend(
         this(id, node, address, local, weight, url, upstreamTls, check, WireProtocol.PLAIN);
     }
 
-    /** The same backend with another check. */
+    /** Returns this backend with another health check. */
     public Backend with(Check other) {
         return new Backend(id, node, address, local, weight, url, upstreamTls, other, wire);
     }
 
-    /** The same place, as a backend of another service. */
+    /** Returns a backend of another service at the same address. */
     public Backend of(ServiceName service, Check other) {
         return new Backend(
                 new BackendId(service, id.endpoint()), node, address, local, weight, url, upstreamTls, other, wire);
     }
 
-    /** Whether the connection is TLS from the first byte. */
+    /** Returns whether connections to the backend use TLS from the first byte. */
     public boolean tls() {
         return url.map(u -> "https".equals(u.getScheme())).orElse(wire.tls());
     }

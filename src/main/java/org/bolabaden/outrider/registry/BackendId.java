@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record BackendId(ServiceName service, Endpoint endpoint) implements Comparable<BackendId> {
 
-    // The golden ratio of 64 bits.
+    // The 64-bit golden ratio, a multiplier that spreads hash codes.
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
     @Override
@@ -32,7 +32,10 @@ public record BackendId(ServiceName service, Endpoint endpoint) implements Compa
         return service + "/" + endpoint;
     }
 
-    /** Numbered names on numbered hosts have a record's usual codes in runs, through which {@code Map.copyOf} searches one by one. */
+    /**
+     * Spreads the hash codes. A record's default codes are consecutive for numbered services on numbered hosts, which
+     * makes the maps of {@code Map.copyOf} search linearly.
+     */
     @Override
     public int hashCode() {
         return Long.hashCode((service.hashCode() * SPREAD + endpoint.hashCode()) * SPREAD);

@@ -7,7 +7,7 @@ public enum Balance {
     ROUNDROBIN,
     LEASTCONN;
 
-    /** The word in the file. */
+    /** Returns the algorithm's name as services.yaml spells it. */
     public String key() {
         return name().toLowerCase(Locale.ROOT);
     }

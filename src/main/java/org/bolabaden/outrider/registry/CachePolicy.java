@@ -3,22 +3,22 @@ package org.bolabaden.outrider.registry;
 import java.time.Duration;
 
 /**
- * What the edge may keep of a service's answers, and for how long.
+ * Which responses of a service the proxy may cache, and for how long.
  *
- * @param scope which answers
- * @param time for how long; 1 s to 365 days, whole seconds
+ * @param scope which responses are cached
+ * @param time how long they are cached; 1 s to 365 days, in whole seconds
  */
 public record CachePolicy(Scope scope, Duration time) {
     private static final Duration LONGEST = Duration.ofDays(365);
 
-    /** Which answers are kept; the words of the file. */
+    /** Which responses are cached. The constants are the values in services.yaml. */
     public enum Scope {
-        /** Those to requests for files by their extension: images, style sheets, scripts, fonts. */
+        /** Caches static files, recognised by their extension: images, style sheets, scripts and fonts. */
         STATIC,
-        /** All that HTTP allows to keep. */
+        /** Caches every response that HTTP allows to be cached. */
         ALL;
 
-        /** The word in the file. */
+        /** Returns the scope's name as services.yaml spells it. */
         public String key() {
             return name().toLowerCase(java.util.Locale.ROOT);
         }

@@ -3,19 +3,28 @@ package org.bolabaden.outrider.registry;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Where the proxies find the certificates of the fleet: beside the files that the built-in templates write for them. Pure. */
+/**
+ * Where the proxies find the certificates of the fleet: beside the files that the built-in templates write for them.
+ * This class does no I/O.
+ */
 public final class CertificatePlaces {
     public static final String TRAEFIK_FILE = "outrider-certificates.yaml";
     public static final String HAPROXY_DIRECTORY = "outrider-certificates";
 
     private CertificatePlaces() {}
 
-    /** Traefik's file, whether or not {@code certificates:} is set; empty: no file is rendered for Traefik. */
+    /**
+     * Returns the certificate file for Traefik, whether or not {@code certificates:} is set. It is empty if no file is
+     * rendered for Traefik.
+     */
     public static Optional<Path> traefikFile(NodeSettings settings) {
         return beside(settings, "builtin:traefik-http", TRAEFIK_FILE);
     }
 
-    /** HAProxy's directory; empty: {@code certificates:} is not set, or HAProxy is not the edge. */
+    /**
+     * Returns the certificate directory for HAProxy. It is empty if {@code certificates:} is not set or HAProxy does
+     * not serve HTTP.
+     */
     public static Optional<Path> haproxyDirectory(NodeSettings settings) {
         return settings.certificates().flatMap(any -> beside(settings, "builtin:haproxy-http", HAPROXY_DIRECTORY));
     }

@@ -11,25 +11,25 @@ import org.bolabaden.outrider.observe.Worded;
 
 /** How a backend is checked, and how often. A new kind of check is one more permitted record. */
 public sealed interface Check {
-    /** What every kind of check has. */
+    /** Returns the settings that every kind of check has. */
     Common common();
 
-    /** When a check runs, and when it gives up. */
+    /** Returns the check's interval and timeout. */
     default Schedule schedule() {
         return common().schedule();
     }
 
-    /** How it speaks TLS; empty: as that kind does when nothing is said. */
+    /** Returns the check's TLS settings, or empty for the default of its kind. */
     default Optional<CheckTls> tls() {
         return Optional.empty();
     }
 
-    /** Whether it speaks HTTP/2 from the first byte. */
+    /** Returns whether the check uses HTTP/2 from the first byte. */
     default boolean speaksHttp2() {
         return this instanceof Grpc || (this instanceof Http http && http.version() == HttpVersion.HTTP_2);
     }
 
-    /** The host that it is told to ask for. */
+    /** Returns the host name that an HTTP or gRPC check is configured to ask for. */
     default Optional<String> askedHost() {
         return switch (this) {
             case Http http -> http.request().host();
@@ -38,7 +38,7 @@ public sealed interface Check {
         };
     }
 
-    /** The word in the file, and the {@code type} label of the metrics. */
+    /** Returns the check's type as services.yaml spells it, which is also the {@code type} label of the metrics. */
     default String type() {
         return switch (this) {
             case Http http -> "http";
@@ -53,48 +53,50 @@ public sealed interface Check {
     }
 
     /**
-     * What every kind of check has.
+     * The settings that every kind of check has.
      *
-     * @param schedule its times
-     * @param address the host that is checked; empty: the one that gets the traffic
-     * @param port the port that is checked, 1 to 65535; empty: the one that gets the traffic
+     * @param schedule the interval and the timeout
+     * @param address the host to check; empty for the host that gets the traffic
+     * @param port the port to check, 1 to 65535; empty for the port that gets the traffic
      */
     record Common(Schedule schedule, Optional<String> address, Optional<Integer> port) {
         public Common {
             address.ifPresent(HostName::requireValid);
         }
 
-        /** A check of the very place that gets the traffic. */
+        /** Creates the settings for checking the same host and port that get the traffic. */
         public Common(Schedule schedule) {
             this(schedule, Optional.empty(), Optional.empty());
         }
 
-        /** Whether another place is checked than the one that gets the traffic. */
+        /** Returns whether the check goes to another host or port than the traffic. */
         public boolean elsewhere() {
             return address.isPresent() || port.isPresent();
         }
 
-        /** What is checked of a backend that gets its traffic there. */
+        /** Returns the endpoint to check for a backend whose traffic goes to the given endpoint. */
         public Endpoint of(Endpoint traffic) {
             return new Endpoint(address.orElse(traffic.host()), port.orElse(traffic.port()));
         }
     }
 
     /**
-     * The times of a check.
+     * The interval and the timeout of a check.
      *
      * @param interval from the start of one check to the start of the next; 50 ms to 1 day
-     * @param timeout for the whole check, name resolution included; 1 ms to 1 minute
-     * @param patience of a check that Outrider chose itself: its timeout grows with the round trip, and the answer may take this long
-     *     after the question; empty: the timeout is all there is
+     * @param timeout the limit for the whole check, including name resolution; 1 ms to 1 minute
+     * @param patience set only for a check that Outrider chose itself: its timeout grows with the round-trip time, and
+     *     the response may take this long after the request; if empty, only the timeout applies
      */
     record Schedule(Duration interval, Duration timeout, Optional<Duration> patience) {
-        /** One that is kept as it is written. */
+        /** Creates a schedule with a fixed timeout, as the user wrote it. */
         public Schedule(Duration interval, Duration timeout) {
             this(interval, timeout, Optional.empty());
         }
 
-        /** The same for a check that Outrider chose itself. */
+        /**
+         * Returns this schedule for a check that Outrider chose itself, which may wait the given time for the response.
+         */
         public Schedule patient(Duration forAnswer) {
             return new Schedule(interval, timeout, Optional.of(forAnswer));
         }
@@ -110,23 +112,23 @@ public sealed interface Check {
     }
 
     /**
-     * Passed when an HTTP request is answered as expected.
+     * An HTTP check, which passes when a request gets the expected response.
      *
-     * @param common what every kind has
-     * @param request what is asked
-     * @param expect what the answer must have
-     * @param tls how it speaks TLS; empty: as the traffic does
-     * @param version in which it speaks
+     * @param common the settings that every kind of check has
+     * @param request the request to send
+     * @param expect what the response must have
+     * @param tls the TLS settings; empty for those of the traffic
+     * @param version the HTTP version
      */
     record Http(Common common, Request request, Expectation expect, Optional<CheckTls> tls, HttpVersion version)
             implements Check {
         /**
-         * What is asked.
+         * The request of an HTTP check.
          *
          * @param method a token such as {@code GET} or {@code HEAD}
          * @param path the request target, starting with a slash
          * @param host the {@code Host} header (and TLS server name); empty: the service's name, or the URL's host
-         * @param headers further ones, by name; never shown, as they may hold a credential
+         * @param headers additional headers, by name; never shown, as they may hold a credential
          * @param followRedirects whether a redirect within the backend is followed, five times at most
          */
         public record Request(
@@ -138,7 +140,9 @@ public sealed interface Check {
             private static final Pattern METHOD = Pattern.compile("[A-Z]{1,16}");
             private static final Pattern PATH = Pattern.compile("/[\\x21-\\x7e]*");
 
-            /** One whose answer is judged even if it is a redirect. */
+            /**
+             * Creates a request that does not follow redirects, so that a redirect is judged like any other response.
+             */
             public Request(String method, String path, Optional<String> host, Map<String, String> headers) {
                 this(method, path, host, headers, false);
             }
@@ -166,14 +170,14 @@ public sealed interface Check {
         }
 
         /**
-         * What the answer must have.
+         * What the response to an HTTP check must have.
          *
          * @param status the codes that pass
          * @param body text that the first 64 KiB of the body must contain; empty: any body
          * @param bodyRegex an RE2 expression that must be found in the first 64 KiB of the body; empty: any body
-         * @param headers what headers must be, by name
-         * @param json what the values of a JSON body must be, by pointer (RFC 6901), as text
-         * @param identity headers by which the service tells who it is, judged before all else
+         * @param headers the required header values, by name
+         * @param json the required values of a JSON body, by pointer (RFC 6901), as text
+         * @param identity headers that identify the service, which are checked first
          */
         public record Expectation(
                 StatusRanges status,
@@ -188,7 +192,7 @@ public sealed interface Check {
                 identity = Collections.unmodifiableMap(new LinkedHashMap<>(identity));
             }
 
-            /** That status, and perhaps that text. */
+            /** Returns an expectation of only a status and, optionally, a text in the body. */
             public static Expectation of(StatusRanges status, Optional<String> body) {
                 return new Expectation(status, body, Optional.empty(), Map.of(), Map.of(), Map.of());
             }
@@ -196,39 +200,40 @@ public sealed interface Check {
     }
 
     /**
-     * Passed when the TCP connection is established and, if something is sent or expected, the peer answers.
+     * A TCP check, which passes when the connection is established and, if something is sent or expected, the server
+     * answers.
      *
-     * @param common what every kind has
-     * @param send what is sent first; empty: nothing
-     * @param expect what the answer must have; empty: anything, if something was sent
-     * @param tls how it speaks TLS; empty: not at all
+     * @param common the settings that every kind of check has
+     * @param send the bytes to send first; empty to send nothing
+     * @param expect what the response must have; if empty, any response to the sent bytes passes
+     * @param tls the TLS settings; empty for no TLS
      */
     record Tcp(Common common, Optional<EscapedBytes> send, Optional<TcpExpectation> expect, Optional<CheckTls> tls)
             implements Check {
-        /** A connection to the very place that gets the traffic. */
+        /** Creates a check that only connects to the host and port that get the traffic. */
         public Tcp(Schedule schedule) {
             this(new Common(schedule), Optional.empty(), Optional.empty(), Optional.empty());
         }
     }
 
     /**
-     * Passed when the TLS handshake is done and the certificate is valid, for long enough.
+     * A TLS check, which passes when the handshake succeeds and the certificate stays valid for long enough.
      *
-     * @param common what every kind has
-     * @param minValidity for how long the certificate must be valid still; zero or more
-     * @param tls how it speaks TLS; empty: verified as for the traffic
+     * @param common the settings that every kind of check has
+     * @param minValidity how long the certificate must remain valid; zero or more
+     * @param tls the TLS settings; if empty, the certificate is verified as for the traffic
      */
     record Tls(Common common, Duration minValidity, Optional<CheckTls> tls) implements Check {}
 
     /**
-     * Several checks at once, each with a timeout of its own.
+     * Several checks that run at the same time, each with its own timeout.
      *
-     * @param common when they start; the timeout is the longest of theirs
-     * @param mode how many must pass
-     * @param parts the checks, none of them such a one itself; 1 to 16
+     * @param common the shared schedule, whose timeout is the longest of the parts' timeouts
+     * @param mode how many parts must pass
+     * @param parts 1 to 16 checks, none of which may be a {@code Several} itself
      */
     record Several(Common common, Mode mode, List<Check> parts) implements Check {
-        /** The most parts. */
+        /** The maximum number of checks that can be combined. */
         public static final int MOST = 16;
 
         public Several {
@@ -240,20 +245,20 @@ public sealed interface Check {
 
         /** How many of the parts must pass. */
         public enum Mode implements Worded {
-            /** Each of them. */
+            /** Every part must pass. */
             ALL,
-            /** One at least. */
+            /** At least one part must pass. */
             ANY
         }
     }
 
     /**
-     * Passed when a gRPC server answers {@code grpc.health.v1.Health/Check} with {@code SERVING}.
+     * A gRPC check, which passes when a gRPC server answers {@code grpc.health.v1.Health/Check} with {@code SERVING}.
      *
-     * @param common what every kind has
-     * @param service whose health is asked for; the empty name is the server itself
+     * @param common the settings that every kind of check has
+     * @param service the gRPC service whose health is requested; the empty name means the server itself
      * @param host the authority (and TLS server name); empty: the service's name, or the URL's host
-     * @param tls how it speaks TLS; empty: as the traffic does
+     * @param tls the TLS settings; empty for those of the traffic
      */
     record Grpc(Common common, String service, Optional<String> host, Optional<CheckTls> tls) implements Check {
         public Grpc {
@@ -262,17 +267,18 @@ public sealed interface Check {
     }
 
     /**
-     * Passed when a DNS server answers a query without an error, with at least one record of the type asked for.
+     * A DNS check, which passes when a DNS server answers a query without an error, with at least one record of the
+     * type asked for.
      *
-     * @param common what every kind has
+     * @param common the settings that every kind of check has
      * @param query the name asked for
      * @param record the type of record asked for
-     * @param answer what one of the records must be, as text; empty: that does not matter
-     * @param transport over which it is asked
+     * @param answer what one of the records must be, as text; empty for any value
+     * @param transport UDP or TCP
      */
     record Dns(Common common, String query, RecordType record, Optional<String> answer, Transport transport)
             implements Check {
-        /** The types that can be asked for; the names are those of the protocol. */
+        /** The DNS record types that a check can query, named as in the protocol. */
         public enum RecordType {
             A(true),
             AAAA(true),
@@ -296,20 +302,20 @@ public sealed interface Check {
             }
         }
 
-        /** What carries the messages. */
+        /** The transport protocol of a DNS check. */
         public enum Transport implements Worded {
-            /** Datagrams; one that is lost is a check that fails. */
+            /** The query is sent over UDP. A lost datagram fails the check. */
             UDP,
-            /** A connection. */
+            /** The query is sent over a TCP connection. */
             TCP
         }
     }
 
     /**
-     * Passed when a command ends with exit status 0.
+     * A check that runs a command, and passes when the command exits with status 0.
      *
-     * @param common what every kind has; the place is told to the command
-     * @param command the program and its arguments; one word at least
+     * @param common the settings that every kind of check has; the host and port are passed to the command
+     * @param command the program and its arguments; at least one word
      */
     record Exec(Common common, List<String> command) implements Check {
         public Exec {
@@ -321,13 +327,14 @@ public sealed interface Check {
     }
 
     /**
-     * Passed when a Redis answers {@code PING}, and has the role and a link to its primary as asked for.
+     * A Redis check, which passes when the server answers {@code PING} and has the required role and link to its
+     * primary.
      *
-     * @param common what every kind has
-     * @param role what it must say to {@code ROLE}; empty: that does not matter
-     * @param maxLag how long a replica may have heard nothing of its primary, in whole seconds; empty: that does not matter
-     * @param login how it logs in; empty: not at all
-     * @param tls how it speaks TLS; empty: not at all
+     * @param common the settings that every kind of check has
+     * @param role the required answer to {@code ROLE}; empty for any role
+     * @param maxLag how long a replica may go without contact to its primary, in whole seconds; empty for no limit
+     * @param login the credentials; empty for no login
+     * @param tls the TLS settings; empty for no TLS
      */
     record Redis(
             Common common,
@@ -336,13 +343,16 @@ public sealed interface Check {
             Optional<Login> login,
             Optional<CheckTls> tls)
             implements Check {
-        /** What a Redis can be. */
+        /** The role that a check can require of a Redis server. */
         public enum Role implements Worded {
-            /** It takes writes. */
+            /** The server accepts writes. */
             PRIMARY,
-            /** It follows a primary, and its link to it is up. */
+            /** The server replicates from a primary, and its link to the primary is up. */
             REPLICA,
-            /** As {@link #REPLICA}, but a primary is absent and not down. The role of a read pool; no file can ask for it. */
+            /**
+             * Like {@link #REPLICA}, but a primary counts as absent instead of down. Only read pools use this role; it
+             * cannot be configured.
+             */
             READ_POOL
         }
     }

@@ -4,19 +4,19 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How a check speaks TLS, apart from how the traffic does.
+ * The TLS settings of a check, where they differ from those of the traffic.
  *
- * @param wanted false: in the clear, although the traffic is not
- * @param ca a PEM file with the authorities that are trusted; empty: as for the traffic
- * @param serverName the name that is asked for (SNI) and that the certificate must have; empty: as for the traffic
- * @param credentials what we show of ourselves; empty: nothing
+ * @param wanted false to check without TLS even if the traffic uses it
+ * @param ca a PEM file with the trusted CAs; empty for those of the traffic
+ * @param serverName the name to ask for (SNI) and to verify in the certificate; empty for that of the traffic
+ * @param credentials the client certificate to present; empty for none
  */
 public record CheckTls(
         boolean wanted, Optional<Path> ca, Optional<String> serverName, Optional<Credentials> credentials) {
-    /** No TLS. */
+    /** The check does not use TLS. */
     public static final CheckTls OFF = new CheckTls(false, Optional.empty(), Optional.empty(), Optional.empty());
 
-    /** TLS, verified as for the traffic. */
+    /** The check uses TLS, and verifies the certificate in the same way as the traffic does. */
     public static final CheckTls ON = new CheckTls(true, Optional.empty(), Optional.empty(), Optional.empty());
 
     public CheckTls {
@@ -26,7 +26,7 @@ public record CheckTls(
     /**
      * A client certificate.
      *
-     * @param certificate a PEM file with it and those that vouch for it
+     * @param certificate a PEM file with the certificate and its chain
      * @param key a PEM file with its private key (PKCS#8 or PKCS#1, not encrypted); may be the same file
      */
     public record Credentials(Path certificate, Path key) {}

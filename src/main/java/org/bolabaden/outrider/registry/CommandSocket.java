@@ -3,24 +3,20 @@ package org.bolabaden.outrider.registry;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Where the commands of this node reach its sidecar: a UNIX socket that none but its user and group can open. */
+/** The UNIX socket over which commands reach this node's sidecar. Only the sidecar's user and group can open it. */
 public sealed interface CommandSocket {
-    /** In {@code state_dir}. */
+    /** The socket is {@code api.sock} in {@code state_dir}. */
     record InStateDirectory() implements CommandSocket {
         private static final String NAME = "api.sock";
     }
 
-    /**
-     * Somewhere else.
-     *
-     * @param path the socket's
-     */
+    /** The socket is at a configured path. */
     record At(Path path) implements CommandSocket {}
 
-    /** Nowhere: commands go over {@code api.listen}. */
+    /** There is no socket, and commands use {@code api.listen}. */
     record Off() implements CommandSocket {}
 
-    /** The socket's path; empty: there is none. */
+    /** Returns the socket's path, or empty if the socket is turned off. */
     default Optional<Path> path(Path stateDirectory) {
         return switch (this) {
             case InStateDirectory() -> Optional.of(stateDirectory.resolve(InStateDirectory.NAME));

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.registry;
 import java.time.Instant;
 
 /**
- * What runs: this node's settings and the registry.
+ * The configuration in force: this node's settings and the registry.
  *
  * @param at when the registry took effect
  */

@@ -4,21 +4,29 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a container's labels say of its copies on other nodes. The order is that of strictness. */
+/**
+ * How traffic is spread over the copies of a container on several nodes, according to its labels. Later constants are
+ * stricter.
+ */
 public enum Copies {
     /** The labels say nothing. The copies are a pool, and the operator is told so. */
     UNSAID,
-    /** Each node serves its visitors by its own copy, and the other nodes spread theirs. */
+    /**
+     * Each node with a copy serves its clients from that copy. Nodes without one spread their clients over all copies.
+     */
     POOL,
-    /** All nodes send their visitors to the same copy. */
+    /** All nodes send their clients to the same copy. */
     ONE_AT_A_TIME,
-    /** No other node serves the host by this copy. */
+    /** Other nodes send no requests to this copy. */
     THIS_NODE_ONLY;
 
-    /** The request header that a {@code headers} middleware sets to say it. Traefik's API shows that, and Traefik alone accepts it. */
+    /**
+     * The request header through which a {@code headers} middleware declares this setting. Traefik's API shows such a
+     * middleware, and Traefik accepts it without Outrider.
+     */
     public static final String HEADER = "X-Outrider-Copies";
 
-    /** As a label has it: {@code one-at-a-time}. */
+    /** Returns the value as a label spells it, such as {@code one-at-a-time}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -27,7 +35,7 @@ public enum Copies {
         return compareTo(other) > 0 ? this : other;
     }
 
-    /** Empty if that is no word for a label. */
+    /** Parses the value of a label. Returns empty if the value is unknown. */
     public static Optional<Copies> of(String word) {
         return Stream.of(POOL, ONE_AT_A_TIME, THIS_NODE_ONLY)
                 .filter(one -> one.word().equalsIgnoreCase(word.strip()))

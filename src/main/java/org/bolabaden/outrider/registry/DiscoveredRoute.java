@@ -4,21 +4,22 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * How a service is reached that containers' labels gave to the Traefik of some nodes. Its backends are those nodes, its owners. The
- * other nodes pass its requests on to them, so that logins, headers and paths stay the work of the labels.
+ * The route of a service that container labels define in the Traefik of some nodes, its owners. The owners are the
+ * service's backends. Other nodes forward requests to them, so that the labels still decide logins, headers and paths.
  *
- * @param router its name in the owners' Traefiks
- * @param rule which requests are its own, in the syntax of Traefik 3
- * @param host the name that the owners are asked for
- * @param path one that the rule takes, for links
- * @param guard what may answer in place of the application
- * @param http2 whether it needs HTTP/2 all the way, as gRPC does
- * @param sticky whether a visitor stays with one container
- * @param legs one for each scheme that the owners serve it by, HTTPS first
- * @param here the entry points at which this node takes its requests
- * @param since when the first node had it
- * @param apart nodes that have another application under the same rule, and get none of its requests
- * @param copies what the labels say of its copies; with one at a time the service's backends are in the order of their turns
+ * @param router the router's name in the owners' Traefik
+ * @param rule the router's rule, in the syntax of Traefik 3
+ * @param host the host name in requests to the owners
+ * @param path a path that the rule matches, for links
+ * @param guard which kind of middleware may answer in place of the application
+ * @param http2 whether the route needs HTTP/2 all the way, as gRPC does
+ * @param sticky whether a client stays with one container
+ * @param legs one for each scheme that the owners serve, HTTPS first
+ * @param here the entry points at which this node accepts the route's requests
+ * @param since when the route first appeared on a node
+ * @param apart nodes that run another application under the same rule, and get none of this route's requests
+ * @param copies how the labels spread traffic over copies; with one at a time, the service's backends are in the order
+ *     in which they take over
  */
 public record DiscoveredRoute(
         String router,
@@ -40,7 +41,7 @@ public record DiscoveredRoute(
         apart = List.copyOf(apart);
     }
 
-    /** Where a visitor finds it. */
+    /** Returns a URL at which a client reaches the route. */
     public String link() {
         return legs.getFirst().scheme().word() + "://" + host + path;
     }

@@ -6,14 +6,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What services.yaml says of the services that containers' labels bring.
+ * The settings in services.yaml for services that are discovered in container labels.
  *
- * @param names patterns of host names, with {@code *} for any text; one that begins with {@code !} is each node's own.
- *     Without one that takes names, all others are taken
- * @param harmless middlewares that the user has declared to let in the same visitors whatever address they see
- * @param schedule when they are checked
- * @param hosts how some of them are served, by name in small letters
- * @param ownRouters this node's routers whose containers Outrider's own labels keep at home; no part of the files
+ * @param names patterns of the host names to share, with {@code *} for any text; a pattern that begins with {@code !}
+ *     keeps names local to each node. If all patterns begin with {@code !}, all other names are shared
+ * @param harmless middlewares that, as the user declares, admit the same clients whatever address they see
+ * @param schedule the schedule of the discovered services' checks
+ * @param hosts the settings of individual hosts, by lower-case name
+ * @param ownRouters this node's routers that Outrider's own container labels keep local; they do not come from the
+ *     files
  */
 public record DiscoveryRules(
         List<String> names,
@@ -21,7 +22,7 @@ public record DiscoveryRules(
         Check.Schedule schedule,
         Map<String, ServedHost> hosts,
         Set<String> ownRouters) {
-    /** All names, checked as a node does that nobody told anything. */
+    /** The default rules: all names are shared, and checked on the default schedule. */
     public static final DiscoveryRules ALL =
             new DiscoveryRules(List.of(), NodeSettings.HealthChecks.DEFAULT.schedule());
 
@@ -32,23 +33,23 @@ public record DiscoveryRules(
         ownRouters = Set.copyOf(ownRouters);
     }
 
-    /** As the files have them. */
+    /** Creates the rules as services.yaml gives them, without any routers that labels keep local. */
     public DiscoveryRules(
             List<String> names, List<String> harmless, Check.Schedule schedule, Map<String, ServedHost> hosts) {
         this(names, harmless, schedule, hosts, Set.of());
     }
 
-    /** Without anything about a single one. */
+    /** Creates rules without settings for individual hosts or middlewares. */
     public DiscoveryRules(List<String> names, Check.Schedule schedule) {
         this(names, List.of(), schedule, Map.of());
     }
 
-    /** How that one is served. */
+    /** Returns the settings for a host, or the defaults if it has none. */
     public ServedHost of(String host) {
         return hosts.getOrDefault(host.toLowerCase(Locale.ROOT), ServedHost.STANDARD);
     }
 
-    /** Whether every node serves that name, if one has it. */
+    /** Returns whether the host name is shared, so that every node serves it when any node has it. */
     public boolean takes(String host) {
         boolean refused = names.stream().anyMatch(name -> isExcluded(name) && matches(name.substring(1), host));
         return !refused
@@ -56,12 +57,12 @@ public record DiscoveryRules(
                         || names.stream().anyMatch(name -> matches(name, host)));
     }
 
-    /** Whether the user has listed that host, by its name or by a pattern that is more than a star. */
+    /** Returns whether the user has listed the host, by its name or by a pattern other than a lone {@code *}. */
     public boolean lists(String host) {
         return names.stream().anyMatch(name -> !name.equals("*") && matches(name, host));
     }
 
-    /** Whether the user has declared that middleware harmless, with its provider or without. */
+    /** Returns whether the user has declared the middleware harmless, with or without its {@code @provider} suffix. */
     public boolean isHarmless(String middleware) {
         return harmless.contains(middleware) || harmless.contains(middleware.replaceFirst("@[^@]*$", ""));
     }

@@ -6,16 +6,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * distribution.yaml: how the registry comes to this node.
+ * The settings of distribution.yaml, which say how the registry gets to this node.
  *
- * @param method who brings it
- * @param git where from; there for {@link Method#GIT} alone
+ * @param method the method of distribution
+ * @param git the repository; present only for {@link Method#GIT}
  */
 public record DistributionSettings(Method method, Optional<Git> git) {
-    /** Something else brings the files, and writes each at once. */
+    /** No distribution: another program delivers the files, and writes each one in a single step. */
     public static final DistributionSettings NONE = new DistributionSettings(Method.NONE, Optional.empty());
 
-    /** The ways of distribution. */
+    /** The methods by which the registry gets to a node. */
     public enum Method {
         PEERS,
         GIT,
@@ -23,29 +23,29 @@ public record DistributionSettings(Method method, Optional<Git> git) {
         SYNCTHING,
         NONE;
 
-        /** The word in the file. */
+        /** Returns the method's name as distribution.yaml spells it. */
         public String key() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** Whether the files are written little by little, by a program that knows nothing of us. */
+        /** Returns whether an external program writes the files gradually, without regard for Outrider reading them. */
         public boolean writesUnderUs() {
             return this == RSYNC || this == SYNCTHING;
         }
     }
 
     /**
-     * What is pulled.
+     * The git repository that the registry is pulled from.
      *
      * @param repo a URL or path, without a password
-     * @param branch of the repository
-     * @param path of the registry's directory within it; empty: its root
-     * @param interval from one look to the next; 1 s to 1 day
-     * @param timeout of each git command
+     * @param branch the branch to follow
+     * @param path the registry's directory in the repository; empty for the root
+     * @param interval the time between fetches; 1 s to 1 day
+     * @param timeout the limit for each git command
      * @param keyFile the private key for ssh
-     * @param knownHostsFile the only host keys that are taken; empty: the first one that is seen is
-     * @param tokenFile the password for https
-     * @param allowedSignersFile whose signed commits alone are taken; empty: anybody's
+     * @param knownHostsFile the only host keys to accept; if empty, the first key seen is accepted
+     * @param tokenFile the file with the password for https
+     * @param allowedSignersFile the signers whose commits are accepted; if empty, every commit is accepted
      */
     public record Git(
             String repo,
@@ -58,12 +58,12 @@ public record DistributionSettings(Method method, Optional<Git> git) {
             Optional<Path> tokenFile,
             Optional<Path> allowedSignersFile) {}
 
-    /** Where all that is fetched is kept. */
+    /** Returns the directory in which fetched registries are kept. */
     public static Path home(Path stateDir) {
         return stateDir.resolve("distribution");
     }
 
-    /** A link to the directory of the commit that counts now. */
+    /** Returns the path of the link to the directory of the current commit. */
     public static Path current(Path stateDir) {
         return home(stateDir).resolve("current");
     }

@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * This node's own public records.
+ * The settings for this node's public DNS records.
  *
- * @param provider where the zone lives
- * @param names whose records have this node's address, in lower case; a wildcard begins with {@code *.}
- * @param types the kinds of address that are published
- * @param ttl how long resolvers may keep an answer; whole seconds
- * @param proxied whether visitors come through Cloudflare's proxy, which has a TTL of its own
- * @param address where this node's public address is found
- * @param adopt whether a record without a mark is taken over that has this node's address already
- * @param interval from one look at the zone to the next
- * @param withdrawal when the records go
+ * @param provider the host of the zone
+ * @param names the names whose records get this node's address, in lower case; a wildcard begins with {@code *.}
+ * @param types the record types to publish
+ * @param ttl how long resolvers may cache an answer, in whole seconds
+ * @param proxied whether clients come through Cloudflare's proxy, which has its own TTL
+ * @param address how this node's public address is found
+ * @param adopt whether to take over a record that has no owner mark but already has this node's address
+ * @param interval the time between readings of the zone
+ * @param withdrawal when records are removed
  */
 public record DnsSettings(
         Provider provider,
@@ -42,15 +42,15 @@ public record DnsSettings(
         A,
         AAAA;
 
-        /** The one that holds this address. */
+        /** Returns the record type for an address: A for IPv4, AAAA for IPv6. */
         public static RecordType of(InetAddress address) {
             return address instanceof Inet4Address ? A : AAAA;
         }
     }
 
-    /** Where the zone lives. */
+    /** The service that hosts the DNS zone. */
     public sealed interface Provider {
-        /** Its word in watcher.yaml. */
+        /** Returns the provider's name as watcher.yaml spells it. */
         default String word() {
             return switch (this) {
                 case Cloudflare cloudflare -> "cloudflare";
@@ -60,12 +60,12 @@ public record DnsSettings(
     }
 
     /**
-     * Cloudflare, or what speaks its API.
+     * Cloudflare, or a service with the same API.
      *
-     * @param api the base URL, with {@code /client/v4}
-     * @param zone the zone's name; empty: CF_ZONE_ID says which one, or the names do
-     * @param tokenFile the file whose first line is the token; empty: CF_API_TOKEN has it
-     * @param secrets where CF_API_TOKEN and CF_ZONE_ID are looked for when the environment lacks them
+     * @param api the base URL, including {@code /client/v4}
+     * @param zone the zone's name; if empty, CF_ZONE_ID or the record names determine the zone
+     * @param tokenFile the file whose first line is the token; if empty, the token is in CF_API_TOKEN
+     * @param secrets where CF_API_TOKEN and CF_ZONE_ID are looked for if the environment lacks them
      */
     public record Cloudflare(URI api, Optional<String> zone, Optional<Path> tokenFile, Path secrets)
             implements Provider {}
@@ -80,7 +80,7 @@ public record DnsSettings(
 
     /** Where this node's public address is found. */
     public sealed interface AddressSource {
-        /** It is written down. */
+        /** The addresses are written in watcher.yaml. */
         record Static(List<InetAddress> addresses) implements AddressSource {
             public Static {
                 addresses = List.copyOf(addresses);
@@ -88,17 +88,17 @@ public record DnsSettings(
         }
 
         /**
-         * It is that of an interface.
+         * The address is that of a network interface.
          *
-         * @param name such as {@code eth0}
-         * @param privateToo whether one that the internet does not route is taken as well
+         * @param name the interface's name, such as {@code eth0}
+         * @param privateToo whether a private address is accepted too
          */
         record OfInterface(String name, boolean privateToo) implements AddressSource {}
 
         /**
-         * Services say it that answer with the address they see.
+         * The address comes from echo services, which answer with the address that a request came from.
          *
-         * @param agree how many of them must say the same
+         * @param agree how many services must report the same address
          */
         record Echo(List<URI> services, int agree) implements AddressSource {
             public Echo {
@@ -108,23 +108,23 @@ public record DnsSettings(
     }
 
     /**
-     * When this node's records go, and another's.
+     * When the DNS records of this node or of a peer are removed.
      *
-     * @param onDrain while this node is drained
-     * @param edge while our own proxies do not answer; empty: they are not asked
-     * @param deadPeersAfter when a majority has seen a peer dead for so long, its records go; empty: never
+     * @param onDrain whether this node's records are removed while it is drained
+     * @param edge the check of this node's proxies, whose failure removes its records; empty for no check
+     * @param deadPeersAfter how long a majority must see a peer as dead before its records are removed; empty for never
      */
     public record Withdrawal(boolean onDrain, Optional<EdgeCheck> edge, Optional<Duration> deadPeersAfter) {
         public static final Withdrawal DEFAULT = new Withdrawal(true, Optional.empty(), Optional.empty());
     }
 
     /**
-     * How our own proxies are asked, through the front door.
+     * A check of this node's own proxies, made the way a client reaches them.
      *
-     * @param url what is asked for
-     * @param host the name that is asked for there; empty: the URL's
-     * @param status the answers that are good; empty: any
-     * @param after for how long there must be no good answer
+     * @param url the URL to request
+     * @param host the host name to ask for; empty for the URL's host
+     * @param status the status codes that pass; empty for any
+     * @param after how long the check must fail before the records are removed
      */
     public record EdgeCheck(URI url, Optional<String> host, Optional<StatusRanges> status, Duration after) {}
 }

@@ -9,29 +9,32 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node whose Traefik has a service by containers' labels, as a backend: reached and checked through that Traefik, by the
- * host name that visitors ask for.
+ * Makes the backend for a node whose Traefik serves a service from container labels. The backend is reached and checked
+ * through that Traefik, with the host name that clients use.
  */
 public final class EdgeBackend {
-    // What Traefik says where the application behind it cannot be reached; all else is the application, or its login.
+    // Every status passes but 502 to 504, which Traefik sends when it cannot reach the application. Any other comes
+    // from the application or its login.
     private static final StatusRanges ANSWERED = StatusRanges.parse("100-501,505-599");
-    // A login answers before the application does.
+    // 401 passes too, because a login answers before the application does.
     private static final StatusRanges HEALTHY_OR_LOGIN = StatusRanges.parse("200-399,401");
 
-    // A front page is no health path: a PHP application on a small machine takes seconds for it.
+    // The check may wait long, because it requests the front page: a PHP application on a small machine takes seconds
+    // for it.
     private static final Duration SLOWEST_PAGE = Duration.ofSeconds(10);
 
     private EdgeBackend() {}
 
     /**
-     * What the node's Traefik is asked for.
+     * The request with which a node's Traefik is checked.
      *
-     * @param host the name that visitors ask for
-     * @param path one that the service takes; empty: its rule asks for more than a check can offer, such as an address
-     * @param terms what the service asks of requests that come from other nodes
-     * @param login whether an answer may come from a login
-     * @param check what services.yaml asks of it; empty: nothing
-     * @param detour whether the Traefik that is asked is a third node's, which has to pass the request on to the owner
+     * @param host the host name that clients use
+     * @param path a path that the service's rule matches; empty if the rule needs more than a check can offer, such as
+     *     a client address
+     * @param terms what the service requires of requests from other nodes
+     * @param login whether a login may answer in place of the application
+     * @param check the check that services.yaml sets for the host; empty if there is none
+     * @param detour whether the request goes to a third node's Traefik, which must forward it to the owner
      */
     public record Asked(
             ServiceName service,
@@ -54,12 +57,13 @@ public final class EdgeBackend {
     }
 
     /**
-     * One node.
+     * Returns the backend for one node.
      *
-     * @param local whether it is this one
-     * @param edge where its Traefik takes visitors: {@code https://10.8.0.1:443}, or {@code http} for a route without TLS
-     * @param ca a PEM file with the authorities of the nodes' certificates; empty: those of the system
-     * @param schedule when it is checked
+     * @param local whether the node is this node
+     * @param edge where the node's Traefik accepts clients: {@code https://10.8.0.1:443}, or {@code http} for a route
+     *     without TLS
+     * @param ca a PEM file with the CAs of the nodes' certificates; empty for the system's CAs
+     * @param schedule the schedule of the backend's check
      */
     public static Backend of(
             Asked asked, NodeName node, boolean local, URI edge, Optional<Path> ca, Check.Schedule schedule) {
@@ -79,9 +83,10 @@ public final class EdgeBackend {
     }
 
     /**
-     * The same with a written check, and the container itself is asked too: a login before it answers for a dead one.
+     * Adds a TCP check of the container itself to a backend with a configured check, because a login in front would
+     * answer even for a dead container.
      *
-     * @param at where it listens
+     * @param at the address at which the container listens
      */
     public static Backend asking(Backend edge, Endpoint at) {
         Check.Schedule schedule = edge.check().schedule();
@@ -94,7 +99,10 @@ public final class EdgeBackend {
                 new Check.Several(new Check.Common(schedule), Check.Several.Mode.ALL, List.of(edge.check(), itself)));
     }
 
-    /** A request would miss the route and find the container absent. So only the way to its node is checked. */
+    /**
+     * Checks only the connection to the node. A request would not match the route, and so would report the container as
+     * absent.
+     */
     private static Check connection(URI edge, Check.Schedule schedule) {
         return "https".equals(edge.getScheme())
                 ? new Check.Tls(new Check.Common(schedule), Duration.ZERO, Optional.empty())

@@ -2,12 +2,14 @@ package org.bolabaden.outrider.registry;
 
 import java.util.Locale;
 
-/** The two entry points of a node's Traefik that visitors use. Each has its own routers, and its own hop to other nodes. */
+/**
+ * The two entry points of a node's Traefik that clients use. Each has its own routers, and its own hop to other nodes.
+ */
 public enum EdgeScheme {
     HTTPS,
     HTTP;
 
-    /** As a URL begins: {@code https}. */
+    /** Returns the scheme as it is written in a URL, such as {@code https}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -4,11 +4,12 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * One state of a registry that travels between peers. The greatest edition serves on all nodes, and no clock takes part in that order.
+ * Identifies one version of a registry that peers pass to each other. All nodes serve the greatest edition, and the
+ * order does not depend on any clock.
  *
- * @param generation 1 for files that a node has found, and one more with each edit
- * @param services how many services it has; it breaks ties, so that the empty registry of a new node never wins
- * @param version the hash of its files
+ * @param generation 1 for files that a node has found, and one more after each edit
+ * @param services the number of services, which breaks ties so that a new node's empty registry never wins
+ * @param version the hash of the registry's files
  */
 public record Edition(long generation, int services, String version) implements Comparable<Edition> {
     private static final Comparator<Edition> ORDER = Comparator.comparingLong(Edition::generation)
@@ -23,9 +24,9 @@ public record Edition(long generation, int services, String version) implements 
     }
 
     /**
-     * Reads what {@link #toString} writes.
+     * Parses the text that {@link #toString} writes.
      *
-     * @throws IllegalArgumentException if it is something else
+     * @throws IllegalArgumentException if the text is not an edition
      */
     public static Edition parse(String text) {
         String[] parts = text.split("-", -1);
@@ -35,7 +36,7 @@ public record Edition(long generation, int services, String version) implements 
         return new Edition(Long.parseLong(parts[0]), Integer.parseInt(parts[1]), parts[2]);
     }
 
-    /** The same; empty if it is something else. */
+    /** Parses an edition, and returns empty if the text is not one. */
     public static Optional<Edition> read(String text) {
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(parse(text));

@@ -6,7 +6,7 @@ import java.net.URI;
  * Where a TCP connection goes: a host and a port.
  *
  * @param host a DNS name or an IP address without brackets
- * @param port 1 to 65535 (HAProxy wraps larger ones silently, FIELD-NOTES §1)
+ * @param port 1 to 65535 (HAProxy wraps larger ones silently)
  */
 public record Endpoint(String host, int port) implements Comparable<Endpoint> {
     private static final int HTTP = 80;
@@ -20,10 +20,10 @@ public record Endpoint(String host, int port) implements Comparable<Endpoint> {
     }
 
     /**
-     * Where an {@code http} or {@code https} URL leads, read from its authority: {@link URI#getHost()} is null for a host with an
-     * underscore.
+     * Returns the host and port of an {@code http} or {@code https} URL. They are read from its authority, because
+     * {@link URI#getHost()} is null for a host with an underscore.
      *
-     * @throws IllegalArgumentException when that is no host, or no port
+     * @throws IllegalArgumentException when the host or the port is invalid
      */
     public static Endpoint of(URI url) {
         String authority = url.getRawAuthority();
@@ -41,7 +41,7 @@ public record Endpoint(String host, int port) implements Comparable<Endpoint> {
         return byHost != 0 ? byHost : Integer.compare(port, other.port);
     }
 
-    /** {@code host:port}, an IPv6 address in brackets. */
+    /** Returns {@code host:port}, with an IPv6 address in brackets. */
     @Override
     public String toString() {
         return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;

@@ -3,15 +3,15 @@ package org.bolabaden.outrider.registry;
 import java.util.Optional;
 
 /**
- * What a node's Traefik calls the two entry points that visitors use.
+ * The names of the two entry points that clients use in a node's Traefik.
  *
- * @param secure that of HTTPS; empty: there is none, or it is not known
- * @param plain that of plain HTTP; empty: there is none, or it is not known
- * @param certified whether the first has TLS settings of its own, which hold for routers that have none
- * @param redirects whether the second sends everybody on to HTTPS
+ * @param secure the HTTPS entry point; empty if there is none or it is unknown
+ * @param plain the plain HTTP entry point; empty if there is none or it is unknown
+ * @param certified whether the HTTPS entry point has its own TLS settings, which apply to routers without any
+ * @param redirects whether the HTTP entry point redirects all requests to HTTPS
  */
 public record EntryPoints(Optional<String> secure, Optional<String> plain, boolean certified, boolean redirects) {
-    /** Of a Traefik that nothing is known of. */
+    /** The value for a Traefik whose entry points are not known. */
     public static final EntryPoints UNKNOWN = new EntryPoints(Optional.empty(), Optional.empty(), false, false);
 
     /** The name of the entry point for that scheme. */

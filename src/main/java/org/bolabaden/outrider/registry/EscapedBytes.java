@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * @param latin1 one character a byte, which makes equality and printing easy
  */
 public record EscapedBytes(String latin1) {
-    /** More than any greeting or command that a check has use for. */
+    /** The maximum number of bytes, which is more than any greeting or command that a check needs. */
     public static final int MOST = 1024;
 
     private static final Pattern PART = Pattern.compile("\\\\(?:([rnt\\\\])|x([0-9A-Fa-f]{2}))|[^\\\\]+");
@@ -24,7 +24,7 @@ public record EscapedBytes(String latin1) {
         }
     }
 
-    /** Reads the written form; empty when it has another escape, or not 1 to 1024 bytes. */
+    /** Parses text with escapes. Returns empty if it has an unknown escape, or does not give 1 to 1024 bytes. */
     public static Optional<EscapedBytes> parse(String text) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Matcher part = PART.matcher(text);
@@ -53,7 +53,7 @@ public record EscapedBytes(String latin1) {
         };
     }
 
-    /** The bytes; a new array each time. */
+    /** Returns the bytes in a new array. */
     public byte[] bytes() {
         return latin1.getBytes(StandardCharsets.ISO_8859_1);
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 public record Forwarding(
         Optional<Listener> listener, List<Closed> closed, List<String> peers, String authorities, EntryPoints here) {
 
-    /** Of a node that discovers nothing. */
+    /** The value for a node without discovery. */
     public static final Forwarding NONE =
             new Forwarding(Optional.empty(), List.of(), List.of(), "", EntryPoints.UNKNOWN);
 
@@ -27,12 +27,13 @@ public record Forwarding(
     }
 
     /**
-     * Where this node's Traefik hands requests to its HAProxy.
+     * The HAProxy listener to which this node's Traefik hands requests for other nodes.
      *
-     * @param key what a request must have to be served there
-     * @param ca the file with the authorities of the nodes' certificates, where HAProxy can read it; empty: the system's
-     * @param nodes the addresses of all nodes, this one included
-     * @param targets the entry points of other nodes that take the PROXY protocol from this one
+     * @param key the secret that a request must carry to be served by the listener
+     * @param ca the file with the CAs of the nodes' certificates, at a path that HAProxy can read; empty for the
+     *     system's CAs
+     * @param nodes the addresses of all nodes, including this one
+     * @param targets the entry points of other nodes that accept the PROXY protocol from this node
      */
     public record Listener(Endpoint bind, String key, Optional<Path> ca, List<String> nodes, List<Target> targets) {
         public Listener {
@@ -44,7 +45,7 @@ public record Forwarding(
             return URI.create("http://" + bind);
         }
 
-        /** Leaves out the key. */
+        /** Omits the key, which is a secret. */
         @Override
         public String toString() {
             return bind + " for " + nodes + " to " + targets + " by " + ca;
@@ -54,15 +55,15 @@ public record Forwarding(
     /**
      * An entry point of another node.
      *
-     * @param edge its URL, as that node says it
+     * @param edge the entry point's URL, as that node advertises it
      * @param address its IP address and port
      */
     public record Target(NodeName node, EdgeScheme scheme, URI edge, Endpoint address) {}
 
     /**
-     * Requests that this node refuses.
+     * A route of another node whose requests this node refuses.
      *
-     * @param rule in the syntax of Traefik 3, for that host alone
+     * @param rule the route's rule for this host only, in the syntax of Traefik 3
      */
     public record Closed(String host, String rule, EdgeScheme scheme, int priority) {}
 }

@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Addresses as HAProxy's own files and those of other programs write them, {@code unix@/run/haproxy/admin.sock} or {@code
- * tcp://10.8.0.1:9999}, in the one spelling that we use: a path, or {@code host:port}.
+ * Normalises addresses as HAProxy and other programs write them, such as {@code unix@/run/haproxy/admin.sock} or
+ * {@code tcp://10.8.0.1:9999}, to a path or to {@code host:port}.
  */
 public final class HaproxyAddress {
     private static final Pattern PATH = Pattern.compile("(?:unix@|unix://(?=/)|unix:(?=/))(.+)");
@@ -14,7 +14,7 @@ public final class HaproxyAddress {
 
     private HaproxyAddress() {}
 
-    /** Of a socket to connect to; what has none of these forms stays as it is. */
+    /** Normalises the address of a socket to connect to. Text in an unknown form is returned unchanged. */
     public static String socket(String text) {
         Matcher path = PATH.matcher(text);
         if (path.matches()) {
@@ -24,7 +24,7 @@ public final class HaproxyAddress {
         return network.matches() ? bracketed(network.group(2)) : text;
     }
 
-    /** Of a bind; a family without an address is all of that family. */
+    /** Normalises a bind address. An address family without an address means all addresses of that family. */
     public static String bind(String text) {
         Matcher network = NETWORK.matcher(text);
         if (!network.matches()) {
@@ -39,7 +39,7 @@ public final class HaproxyAddress {
         return family.endsWith("6") ? "[::]" + port : family.endsWith("4") ? "*" + port : rest;
     }
 
-    /** HAProxy takes what is behind the last colon of an IPv6 address for the port. */
+    /** Puts a bare IPv6 address in brackets. As in HAProxy, the part after the last colon is the port. */
     private static String bracketed(String text) {
         Matcher bare = BARE_IPV6.matcher(text);
         return bare.matches() && HostName.isIpv6(bare.group(1)) ? "[" + bare.group(1) + "]:" + bare.group(2) : text;

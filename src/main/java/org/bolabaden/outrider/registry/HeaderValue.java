@@ -2,16 +2,16 @@ package org.bolabaden.outrider.registry;
 
 /** What the value of a header must be. */
 public sealed interface HeaderValue {
-    /** That text, letter by letter. */
+    /** The header's value must equal the text exactly. */
     record Exactly(String text) implements HeaderValue {}
 
-    /** Something in which the expression is found. */
+    /** The header's value must contain a match of the regular expression. */
     record Matching(Regex regex) implements HeaderValue {}
 
     /**
-     * Reads the written form: a text, or a tilde and an expression.
+     * Parses a plain text, or a tilde followed by a regular expression.
      *
-     * @throws IllegalArgumentException when the expression is not one
+     * @throws IllegalArgumentException when the regular expression is invalid
      */
     static HeaderValue parse(String written) {
         return written.startsWith("~")

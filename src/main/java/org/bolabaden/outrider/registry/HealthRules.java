@@ -5,22 +5,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How one backend is judged beyond rise and fall; each rule is on unless the settings turn it off. docs/health-checks.md
- * explains them.
+ * How one backend is judged beyond rise and fall; each rule is on unless the settings turn it off.
+ * docs/health-checks.md explains them.
  *
- * @param slowPace how seldom a backend that is down for long is asked; empty: as often as any that is down
- * @param flap when a backend that comes and goes is not trusted; empty: it always is
- * @param isolation how a silent network is told from dead backends; empty: not at all
+ * @param slowPace how rarely a backend is checked that has been down for long; if empty, as often as any backend that
+ *     is down
+ * @param flap when a flapping backend is held down; empty for never
+ * @param isolation how a network outage is told from dead backends; empty to make no distinction
  */
 public record HealthRules(Optional<SlowPace> slowPace, Optional<FlapDamping> flap, Optional<IsolationGuard> isolation) {
     public static final HealthRules DEFAULT = new HealthRules(
             Optional.of(SlowPace.DEFAULT), Optional.of(FlapDamping.DEFAULT), Optional.of(IsolationGuard.DEFAULT));
 
     /**
-     * The pace for backends that are down for long.
+     * The slower check interval for backends that have been down for a long time.
      *
-     * @param interval from start to start of their checks
-     * @param after for how long they have to be down
+     * @param interval the time from the start of one check to the start of the next
+     * @param after how long a backend must be down before this interval applies
      */
     public record SlowPace(Duration interval, Duration after) {
         public static final SlowPace DEFAULT = new SlowPace(Duration.ofSeconds(10), Duration.ofMinutes(10));
@@ -42,9 +43,10 @@ public record HealthRules(Optional<SlowPace> slowPace, Optional<FlapDamping> fla
      */
     public record FlapDamping(Duration halfLife, int suppress, int reuse, int ceiling) {
         /**
-         * Chosen by simulation (FlapDampingSimulationTest): with half-life 90 s and 2400 the third change within some 46 s
-         * holds down, two restarts further apart do not; links that lose 30 to 70 % of the checks cost at most two verdicts
-         * in ten minutes in each of thousands of runs, which 60 s and 2500 did not achieve.
+         * The defaults were chosen by simulation (FlapDampingSimulationTest). With a half-life of 90 s and a limit of
+         * 2400, a third change within about 46 s holds a backend down, but two restarts further apart do not. Links
+         * that lose 30 to 70 % of the checks caused at most two verdicts in ten minutes in each of thousands of runs,
+         * which 60 s and 2500 did not achieve.
          */
         public static final FlapDamping DEFAULT = new FlapDamping(Duration.ofSeconds(90), 2_400, 1_500, 4_000);
 
@@ -58,7 +60,10 @@ public record HealthRules(Optional<SlowPace> slowPace, Optional<FlapDamping> fla
             }
         }
 
-        /** How long a backend is held down at most after its last change: from the ceiling down to reuse. */
+        /**
+         * Returns the longest hold-down after a backend's last change: the time for the penalty to decay from the
+         * ceiling to reuse.
+         */
         public Duration longestHold() {
             return Duration.ofMillis(
                     Math.round(halfLife.toMillis() * Math.log((double) ceiling / reuse) / Math.log(2)));
@@ -66,9 +71,10 @@ public record HealthRules(Optional<SlowPace> slowPace, Optional<FlapDamping> fla
     }
 
     /**
-     * Who is asked, beside the other backends, the peers and the gateway, whether this node is cut off.
+     * The hosts that are tried, in addition to other backends, peers and the gateway, to learn whether this node is cut
+     * off.
      *
-     * @param witnesses to connect to; an answer of any kind counts, a refusal too
+     * @param witnesses the hosts to connect to; any answer counts, even a refused connection
      */
     public record IsolationGuard(List<Endpoint> witnesses) {
         public static final IsolationGuard DEFAULT = new IsolationGuard(List.of());

@@ -15,38 +15,39 @@ public final class Hops {
     public static final String HEADER = "X-Outrider-Hop";
 
     /**
-     * The header that names the host for which the hops were counted. forwardAuth copies all headers into its own request, which is for
-     * another host and has made no hop yet. Without this header the count holds for every host.
+     * The header that names the host for which the hops were counted. forwardAuth copies all headers into its own
+     * request, which is for another host and has made no hop yet. Without this header, the count holds for every host.
      */
     public static final String FOR = "X-Outrider-For";
 
-    /** The status for a request that has made all its hops, at a node without a container for it. */
+    /** The status that a node without the container returns for a request that has no hops left. */
     public static final int ABSENT = 418;
 
-    /** The count of the first hop. */
+    /** The hop count of a request that was forwarded once. */
     public static final String FIRST = "1";
 
-    /** The count of the last hop. A check sends it, and so asks one node alone. */
+    /** The hop count at which a request is not forwarded again. A check sends it in order to test a single node. */
     public static final String LAST = "2";
 
     /**
-     * The header that says how the visitor's address was taken care of: {@link #OF_VISITOR}, {@link #OF_PRIVATE}, {@link #OF_NODE}, or the address list that
-     * the visitor's node has applied. Every release overwrites it at the first node, so a visitor cannot forge it.
+     * The header that says how the client's address was handled: {@link #OF_VISITOR}, {@link #OF_PRIVATE},
+     * {@link #OF_NODE}, or the IP allow list that the first node has applied. Every release overwrites the header at
+     * the first node, so a client cannot forge it.
      */
     public static final String LIST = "X-Outrider-List";
 
-    /** In {@link #LIST}: the connection has the visitor's address by the PROXY protocol, and that is a public one. */
+    /** A value of {@link #LIST}: the PROXY protocol carries the client's address, and that address is public. */
     public static final String OF_VISITOR = "visitor";
 
-    /** The same for a private address that is not a node's. */
+    /** A value of {@link #LIST}: the PROXY protocol carries the client's address, which is private but not a node's. */
     public static final String OF_PRIVATE = "private";
 
-    /** In {@link #LIST}: a node itself asks, so the owner is right to see a node's address. */
+    /** A value of {@link #LIST}: the client is a node itself, so the owner correctly sees a node's address. */
     public static final String OF_NODE = "node";
 
     private Hops() {}
 
-    /** The headers with which Outrider asks one node alone for a route with those terms. */
+    /** Returns the headers for a request of Outrider's own that must be answered by a single node and not forwarded. */
     public static Map<String, String> ofLastHop(String host, AddressTerms terms) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(HEADER, LAST);

@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A host and a path that a service answers for. Both edges and {@code explain} go by the order of these.
+ * A host and a path that a service serves. HAProxy, Traefik and {@code explain} all follow the order of these claims.
  *
- * @param path with all below it, or alone if it ends with {@code $}; empty: all
+ * @param path matches itself and everything below it, or only itself if it ends with {@code $}; "" matches all paths
  */
 public record HostClaim(Service service, HostPattern host, String path) {
-    /** Who takes a request that several would: the closest host, and of that the longest path. */
+    /** The precedence of claims that match the same request: the most specific host first, then the longest path. */
     public static final Comparator<HostClaim> CLOSEST_FIRST = Comparator.comparing(
                     HostClaim::host, HostPattern.CLOSEST_FIRST)
             .thenComparing(claim -> -claim.path.length());
 
-    /** Those of a service. A host that is only redirected is claimed whole. */
+    /** Returns the claims of a service. A host that is only redirected is claimed with all its paths. */
     public static List<HostClaim> of(Service service) {
         Site site = service.site();
         return service.hosts().stream()
@@ -29,7 +29,10 @@ public record HostClaim(Service service, HostPattern host, String path) {
                 .toList();
     }
 
-    /** The service of that name, or else the one that gets a request for {@code example.org/api/users}. */
+    /**
+     * Returns the service with this name, or else the one that would get a request such as
+     * {@code example.org/api/users}.
+     */
     public static Optional<Service> find(Collection<Service> services, String asked) {
         String place = asked.replaceFirst("^https?://", "").replaceFirst("[?#].*", "");
         String host = place.replaceFirst("/.*", "");
@@ -43,7 +46,7 @@ public record HostClaim(Service service, HostPattern host, String path) {
                         .map(HostClaim::service));
     }
 
-    /** Whether that path is its own, or below it. */
+    /** Returns whether the given path is the claim's path or lies below it. */
     public boolean covers(String other) {
         if (isExact(path)) {
             return stem(other).equals(stem(path)) || other.equals(stem(path) + "/");
@@ -51,17 +54,17 @@ public record HostClaim(Service service, HostPattern host, String path) {
         return stem(other).equals(path) || other.startsWith(path + "/");
     }
 
-    /** Whether nothing below that path is meant. */
+    /** Returns whether the path matches only itself, and nothing below it. */
     public static boolean isExact(String path) {
         return path.endsWith("$");
     }
 
-    /** That path without its {@code $}; empty of the root. */
+    /** Returns the path without its trailing {@code $}. For the root path the result is "". */
     public static String stem(String path) {
         return isExact(path) ? path.substring(0, path.length() - 1) : path;
     }
 
-    /** Whether its service may keep somebody out. */
+    /** Returns whether the claim's service may restrict access, by its own rules or by Traefik middlewares. */
     public boolean isGuarded() {
         return service.site().isGuarded() || service.middlewares().isPresent();
     }

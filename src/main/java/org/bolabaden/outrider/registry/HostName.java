@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.observe.PrintableText;
 
 /**
- * Which strings are a host: a DNS name (RFC 1123, underscores allowed because Docker's names have them), an IPv4 address
- * or an IPv6 address without brackets. Checked by shape alone: a name need not resolve when a file is loaded.
+ * Validates hosts. A host is a DNS name (RFC 1123, underscores allowed because Docker's names have them), an IPv4
+ * address or an IPv6 address without brackets. Checked by shape alone: a name need not resolve when a file is loaded.
  */
 public final class HostName {
 
@@ -24,11 +24,11 @@ public final class HostName {
         if (isIpv6(host)) {
             return true;
         }
-        // All digits and dots is meant as an address, and a resolver would take 10.1 for 10.0.0.1.
+        // Text of only digits and dots must be a full IPv4 address, because a resolver would read 10.1 as 10.0.0.1.
         return isDigitsAndDots(host) ? isIpv4(host) : isName(host);
     }
 
-    // By hand: regular expressions here were a fifth of the time that a registry takes to read.
+    // These tests use no regular expressions, which took a fifth of the time to load a registry.
     private static boolean isDigitsAndDots(String host) {
         for (int at = 0; at < host.length(); at++) {
             if (host.charAt(at) != '.' && (host.charAt(at) < '0' || host.charAt(at) > '9')) {
@@ -77,8 +77,8 @@ public final class HostName {
     }
 
     /**
-     * The host that somebody wrote, as programs know it: without the dot that may end a name, and with letters beyond ASCII
-     * converted; empty: it is none.
+     * Normalises a host that a user wrote: removes a trailing dot and converts non-ASCII letters. Returns empty if the
+     * text is not a host.
      */
     public static Optional<String> parse(String written) {
         boolean dotted = written.length() > 1 && written.endsWith(".") && !written.endsWith("..");
@@ -120,7 +120,7 @@ public final class HostName {
         return host;
     }
 
-    /** The address that the text is; empty: it is none. Nothing is looked up. */
+    /** Parses an IP address without any DNS lookup. Returns empty if the text is not an address. */
     public static Optional<InetAddress> literal(String text) {
         try {
             return Optional.of(InetAddress.ofLiteral(text));

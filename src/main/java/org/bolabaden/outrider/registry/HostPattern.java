@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A host name, in which {@code *} stands for a label or a part of one, as in certificates. Alone it stands for every host.
+ * A host name, in which {@code *} stands for a label or a part of one, as in certificates. A lone {@code *} stands for
+ * every host.
  *
  * @param text in lower case
  */
 public record HostPattern(String text) {
-    /** Who takes a request that several would: names, then patterns, the longest first. */
+    /** The precedence of patterns that match the same host: plain names first, then wildcards, the longest first. */
     public static final Comparator<HostPattern> CLOSEST_FIRST = Comparator.comparing(HostPattern::isWild)
             .thenComparing(host -> -host.text.length())
             .thenComparing(HostPattern::text);
@@ -23,12 +24,18 @@ public record HostPattern(String text) {
         text = text.toLowerCase(Locale.ROOT);
     }
 
-    /** A name that a written pattern takes, which is also what its service is called; a name is itself. */
+    /**
+     * Returns an example name that the pattern matches, which is also the name of its service. A plain name is returned
+     * unchanged.
+     */
     public static String sample(String written) {
         return written.replace(EVERY, SOME);
     }
 
-    /** What somebody wrote, as programs know it; empty: it is neither a name nor a pattern with one star in a label at the most. */
+    /**
+     * Normalises a host name or pattern that a user wrote. Returns empty if it is invalid or has more than one star in
+     * a label.
+     */
     public static Optional<String> parse(String written) {
         if (!written.contains(EVERY)) {
             return HostName.parse(written);
@@ -44,7 +51,7 @@ public record HostPattern(String text) {
         return text.contains(EVERY);
     }
 
-    /** The same as an expression that Java, Go and HAProxy read alike. */
+    /** Returns the pattern as a regular expression that means the same in Java, Go and HAProxy. */
     public String regex() {
         return text.equals(EVERY) ? "^.+$" : "^" + text.replace(".", "[.]").replace(EVERY, "[^.]+") + "$";
     }
@@ -53,7 +60,7 @@ public record HostPattern(String text) {
         return isWild() ? host.toLowerCase(Locale.ROOT).matches(regex()) : text.equalsIgnoreCase(host);
     }
 
-    /** Whether there may be a host that both take. */
+    /** Returns whether some host might match both patterns. */
     public boolean overlaps(HostPattern other) {
         if (text.equals(EVERY) || other.text.equals(EVERY)) {
             return true;

@@ -1,10 +1,10 @@
 package org.bolabaden.outrider.registry;
 
-/** In which version of HTTP a check speaks. */
+/** The HTTP version that a check uses. */
 public enum HttpVersion {
-    /** One request over one connection. */
+    /** HTTP/1.1, with one request on each connection. */
     HTTP_1_1("1.1"),
-    /** Agreed on in the TLS handshake, or without TLS by saying so at once. */
+    /** HTTP/2, negotiated in the TLS handshake, or used with prior knowledge if there is no TLS. */
     HTTP_2("2");
 
     private final String word;

@@ -6,9 +6,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Host names with letters beyond ASCII, in the form that DNS, proxies and browsers use: {@code müller.example} is {@code
- * xn--mller-kva.example}. As browsers do it today (UTS 46, nontransitional): {@code straße} is not {@code strasse}, which {@link
- * java.net.IDN} makes of it. Pure.
+ * Converts host names with non-ASCII letters to the form that DNS, proxies and browsers use: {@code müller.example}
+ * becomes {@code xn--mller-kva.example}. It follows today's browsers (UTS 46, nontransitional), so {@code straße} does
+ * not become {@code strasse} as it does with {@link java.net.IDN}.
  */
 final class InternationalName {
     private static final int BASE = 36;
@@ -22,9 +22,9 @@ final class InternationalName {
     private InternationalName() {}
 
     /**
-     * The name in ASCII; one that is so already stays as it is.
+     * Returns the name in ASCII. A name that is already ASCII is returned unchanged.
      *
-     * @throws IllegalArgumentException when it has a character that no host name has
+     * @throws IllegalArgumentException when the name has a character that is not allowed in host names
      */
     static String toAscii(String name) {
         if (isAscii(name)) {
@@ -41,7 +41,7 @@ final class InternationalName {
         return text.chars().allMatch(c -> c < FIRST_BEYOND_ASCII);
     }
 
-    /** RFC 3492, section 6.3. */
+    /** Encodes a label as Punycode (RFC 3492, section 6.3). */
     private static String punycode(String label) {
         int[] points = label.codePoints().toArray();
         StringBuilder out = new StringBuilder();

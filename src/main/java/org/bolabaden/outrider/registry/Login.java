@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What a server is shown that wants to know who asks.
+ * The credentials for logging in to a server.
  *
- * @param user empty: the server's default user
- * @param passwordFile holds the password, and nothing else
+ * @param user the user name; empty for the server's default user
+ * @param passwordFile a file that holds only the password
  */
 public record Login(Optional<String> user, Path passwordFile) {}

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The addresses of this machine, as they were when it was asked: those of its interfaces, loopback's own among them. The
- * other addresses of the loopback network are not: test fleets give each node one of them.
+ * A snapshot of the addresses of this machine's interfaces, including the loopback interface's own. Other addresses of
+ * the loopback network are not included, because test fleets give one of them to each node.
  */
 public final class MachineAddresses {
     private final Set<InetAddress> addresses;
@@ -32,12 +32,12 @@ public final class MachineAddresses {
         return addresses;
     }
 
-    /** Whether that IP address, which must be one, is among them. */
+    /** Returns whether the address belongs to this machine. The argument must be an IP address, not a name. */
     public boolean has(String address) {
         return addresses.contains(plain(InetAddress.ofLiteral(address)));
     }
 
-    /** Without the interface that a link-local address belongs to. */
+    /** Removes the interface suffix from a link-local address. */
     private static InetAddress plain(InetAddress address) {
         return InetAddress.ofLiteral(address.getHostAddress().replaceFirst("%.*", ""));
     }

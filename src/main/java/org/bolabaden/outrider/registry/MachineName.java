@@ -11,7 +11,10 @@ public final class MachineName {
 
     private MachineName() {}
 
-    /** From the kernel, because the JDK's way may ask a name server and wait for it; {@code localhost} as a last resort. */
+    /**
+     * Reads the host name from the kernel, because the JDK's method may wait for a name server. The last resort is
+     * {@code localhost}.
+     */
     public static NodeName read() {
         String name = fromKernel();
         return new NodeName(HostName.isValid(name) ? name : "localhost");

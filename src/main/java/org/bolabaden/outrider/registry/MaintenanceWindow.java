@@ -16,28 +16,28 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A time in which trouble is expected: events are muted, and, if so wished, sessions are kept away.
+ * A maintenance window, in which trouble is expected: events are muted, and the backends can be drained too.
  *
- * @param timing when it is
- * @param mode what it does
- * @param reason what for, in the user's words
+ * @param timing when the window is open
+ * @param mode what the window does
+ * @param reason the window's purpose, in the user's words
  */
 public record MaintenanceWindow(Timing timing, Mode mode, Optional<String> reason) {
     /** What a window does. */
     public enum Mode {
         /** Mutes events; backends are judged and serve as always. */
         MUTE,
-        /** Mutes events, and gives the backends no new sessions while somebody else can serve. */
+        /** Mutes events, and gives the backends no new sessions while another backend can serve. */
         DRAIN;
 
-        /** The word in the file. */
+        /** Returns the mode's name as services.yaml spells it. */
         public String key() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
     /**
-     * One time of a window.
+     * One occurrence of a maintenance window.
      *
      * @param from its first instant
      * @param until the first instant after it
@@ -56,11 +56,13 @@ public record MaintenanceWindow(Timing timing, Mode mode, Optional<String> reaso
 
     /** When a window is open. */
     public sealed interface Timing {
-        /** The times that may have to do with that instant, in order: each that is open then, and the next one. */
+        /**
+         * Returns occurrences near the given instant, in order. They include all that are open then, and the next one.
+         */
         Stream<Span> around(Instant now);
     }
 
-    /** Once. */
+    /** A maintenance window that opens only once. */
     public record Once(Span span) implements Timing {
         @Override
         public Stream<Span> around(Instant now) {
@@ -69,14 +71,14 @@ public record MaintenanceWindow(Timing timing, Mode mode, Optional<String> reaso
     }
 
     /**
-     * Again and again.
+     * A maintenance window that opens on certain days of every week.
      *
-     * <p>It begins at that time of the zone's clocks and lasts that long, counted as time passes and not as clocks show
-     * it. On the day when clocks leave the time out it begins as much later as they are put forward; on the day when they
-     * show it twice, at the first of the two.
+     * <p>It begins at a local time in the zone, and its length is elapsed time, not clock time. If daylight saving
+     * skips the start time, the window begins later by the length of the gap. If the start time occurs twice, it begins
+     * at the first.
      *
-     * @param days on which it begins
-     * @param at when it begins
+     * @param days the days on which it begins
+     * @param at the local time at which it begins
      * @param length how long it lasts; 1 minute to 7 days
      */
     public record Recurring(Set<DayOfWeek> days, LocalTime at, Duration length, ZoneId zone) implements Timing {
@@ -97,7 +99,8 @@ public record MaintenanceWindow(Timing timing, Mode mode, Optional<String> reaso
         @Override
         public Stream<Span> around(Instant now) {
             LocalDate today = now.atZone(zone).toLocalDate();
-            // A day on either side: a time that the clocks leave out may move past midnight.
+            // The range has an extra day on each side, because a start time that daylight saving skips may move past
+            // midnight.
             return today.minusDays(WEEK + 1)
                     .datesUntil(today.plusDays(WEEK + 2))
                     .filter(day -> days.contains(day.getDayOfWeek()))
@@ -106,12 +109,14 @@ public record MaintenanceWindow(Timing timing, Mode mode, Optional<String> reaso
         }
     }
 
-    /** The time that is open at that instant; of several, the one that ends last. Empty: none. */
+    /**
+     * Returns the occurrence that is open at the given instant, if any. Of several, it returns the one that ends last.
+     */
     public Optional<Span> at(Instant now) {
         return timing.around(now).filter(span -> span.contains(now)).max(Comparator.comparing(Span::until));
     }
 
-    /** When it opens or closes next, after that instant. Empty: never again. */
+    /** Returns when the window next opens or closes after the given instant, or empty if it never does again. */
     public Optional<Instant> nextEdge(Instant now) {
         return timing.around(now)
                 .flatMap(span -> List.of(span.from(), span.until()).stream())

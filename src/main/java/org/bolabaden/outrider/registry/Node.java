@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An entry of {@code nodes:}.
+ * A node, as an entry of {@code nodes:} describes it.
  *
- * @param name what backends call it
- * @param address where it is reached; empty: by its name
- * @param maintenance when trouble with its backends is expected
+ * @param name the name by which backends refer to the node
+ * @param address where the node is reached; if empty, it is reached by its name
+ * @param maintenance the maintenance windows of its backends
  */
 public record Node(NodeName name, Optional<String> address, List<MaintenanceWindow> maintenance) {
     public Node {

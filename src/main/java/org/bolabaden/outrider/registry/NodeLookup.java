@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * fleets give each node a loopback address of its own. Any other host is a node of its own. Case does not count.
  */
 public final class NodeLookup {
-    // The names that always mean this machine; the last two are what Docker and Podman call it inside of containers.
+    // The names that always mean this machine. The last two are its names inside Docker and Podman containers.
     private static final Set<String> THIS_MACHINE =
             Set.of("localhost", "localhost.localdomain", "host.docker.internal", "host.containers.internal");
 
@@ -35,10 +35,10 @@ public final class NodeLookup {
     private final NodeName self;
 
     /**
-     * Creates it.
+     * Creates a lookup for the registry's nodes.
      *
      * @param nodes the registry's entries
-     * @param hosts what backends write as their host: a full name among them may be what a short one means
+     * @param hosts the hosts of all backends; a short name may stand for one of the full names among them
      * @param self this node, by the name or the address of its entry, or by a name that has no entry
      * @param ownAddress whether an address is one of this machine's
      */
@@ -51,7 +51,7 @@ public final class NodeLookup {
         this.self = named(self.value()).map(Node::name).orElseGet(() -> inFull(self));
     }
 
-    /** This node, as the registry calls it. */
+    /** Returns the name that the registry uses for this node. */
     NodeName self() {
         return self;
     }
@@ -63,7 +63,7 @@ public final class NodeLookup {
                 .orElseGet(() -> isThisMachine(host) || isSame(host, self.value()) ? self : new NodeName(host));
     }
 
-    /** The node whose edge a URL's host leads to. */
+    /** Returns the node whose proxy a URL's host leads to. */
     public NodeName nodeOfUrl(String host) {
         return isThisMachine(host) || named(host).isPresent()
                 ? nodeOf(host)
@@ -84,7 +84,10 @@ public final class NodeLookup {
         return named(host).flatMap(Node::address).orElseGet(() -> isEverywhere(host) ? loopback(host) : host);
     }
 
-    /** Whether it is where a server listens that takes all: people copy it from there, and HAProxy would connect to the visitor's own target. */
+    /**
+     * Returns whether the host is a wildcard address such as 0.0.0.0. Users copy it from a server's listen address, but
+     * HAProxy would connect to the client's original destination.
+     */
     private static boolean isEverywhere(String host) {
         return HostName.isAddress(host) && InetAddress.ofLiteral(host).isAnyLocalAddress();
     }
@@ -93,7 +96,9 @@ public final class NodeLookup {
         return HostName.isIpv6(everywhere) ? "::1" : "127.0.0.1";
     }
 
-    /** The entry that has this name or address, or else the only one that can be meant by it. */
+    /**
+     * Returns the node with this name or address, or else the only node that a short or full form of the name can mean.
+     */
     Optional<Node> named(String host) {
         return nodes.stream()
                 .filter(node -> lower(node.name().value()).equals(lower(host)))
@@ -108,7 +113,7 @@ public final class NodeLookup {
                         .findFirst());
     }
 
-    /** The full name that a short one of this machine stands for, if the registry has one. */
+    /** Returns the full name that this machine's short name stands for, if the registry has one. */
     private NodeName inFull(NodeName written) {
         return hosts.stream()
                 .filter(host -> isFull(host) && isSame(host, written.value()))
@@ -117,7 +122,7 @@ public final class NodeLookup {
                 .orElse(written);
     }
 
-    /** Whether both are one name, or one of them is the other's first label and that of no other name. */
+    /** Returns whether the names are equal, or one is the first label of the other and of no further name. */
     private boolean isSame(String one, String other) {
         String a = lower(one);
         String b = lower(other);

@@ -10,7 +10,10 @@ public record NodeName(String value) implements Comparable<NodeName> {
         HostName.requireValid(value);
     }
 
-    /** Whether both are one name, or one is the other's first label: {@code node1} and {@code node1.bolabaden.org}. */
+    /**
+     * Returns whether the names are equal, or one is the first label of the other, like {@code node1} and
+     * {@code node1.bolabaden.org}.
+     */
     public boolean couldBe(NodeName other) {
         return value.equalsIgnoreCase(other.value) || isShortFor(other) || other.isShortFor(this);
     }

@@ -9,26 +9,26 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * This node's settings: watcher.yaml, with the environment laid over it and all defaults filled in.
+ * This node's settings: watcher.yaml, overridden by the environment, with all defaults filled in.
  *
- * @param node this node's name; default: the machine's host name
- * @param nodeIsWritten whether somebody wrote that name, and it is not the default
+ * @param node this node's name; the default is the machine's host name
+ * @param nodeIsWritten whether the name was configured and is not the default
  * @param source the registry file
- * @param templates proxy configurations to render
- * @param healthChecks thresholds and defaults of all checks
- * @param haproxy the HAProxy beside us; empty socket: there is none
- * @param traefik what the Traefik beside us calls its entry points and resolver, and where its metrics are
+ * @param templates the proxy configurations to render
+ * @param healthChecks the thresholds and defaults of all checks
+ * @param haproxy the local HAProxy; without a socket there is none
+ * @param traefik the local Traefik's entry points, certificate resolver and metrics
  * @param api where the HTTP interface listens
  * @param peers the other sidecars
- * @param otlp where metrics, traces and logs are sent besides
- * @param events where the event log goes beside standard output
- * @param receivers who is told when something goes wrong
- * @param dns this node's own public records; empty: none are kept
- * @param stateDir what must survive a restart is kept here
- * @param registryMay what the registry may do here besides naming services; empty: nobody said
- * @param discovery how what the Traefik beside us serves becomes the others' too; empty: not at all
- * @param statusPage what everybody may see; empty: nothing
- * @param certificates where the certificates of the fleet come from; empty: this node takes no part in that
+ * @param otlp the collector that also gets metrics, traces and logs
+ * @param events where the event log goes in addition to standard output
+ * @param receivers the receivers of notifications
+ * @param dns this node's public DNS records; empty if it keeps none
+ * @param stateDir the directory for state that must survive a restart
+ * @param registryMay what the registry may do on this node besides naming services; empty if not configured
+ * @param discovery how the local Traefik's routes are shared with other nodes; empty if discovery is off
+ * @param statusPage the public status page; empty if there is none
+ * @param certificates where the fleet's certificates come from; empty if this node does not share certificates
  */
 public record NodeSettings(
         NodeName node,
@@ -54,17 +54,20 @@ public record NodeSettings(
         templates = List.copyOf(templates);
     }
 
-    /** What the registry may do here besides naming services. */
+    /** Returns what the registry may do on this node besides naming services. The default is everything. */
     public RegistryRights rights() {
         return registryMay.orElse(RegistryRights.EVERYTHING);
     }
 
-    /** Where this node's own commands reach its sidecar; empty: by {@code api.listen} alone. */
+    /** Returns the UNIX socket over which commands reach the sidecar, or empty if they use only {@code api.listen}. */
     public Optional<Path> commandSocket() {
         return api.socket().path(stateDir);
     }
 
-    /** What this node shows to other sidecars, and its own commands to it; empty: nothing. */
+    /**
+     * Returns the client certificate that this node presents to other sidecars, and that commands present to this
+     * sidecar.
+     */
     public Optional<CheckTls.Credentials> clientCredentials() {
         return peers.credentials().or(() -> api.tls().map(ApiTls::own));
     }
@@ -74,8 +77,8 @@ public record NodeSettings(
      *
      * @param input a template file, or {@code builtin:…}
      * @param output the file to write
-     * @param validate a command that judges the candidate, without a shell; empty: none
-     * @param reload a command that makes the proxy read it, without a shell; empty: none
+     * @param validate a command that validates the new file, run without a shell; empty: none
+     * @param reload a command that makes the proxy read the file, run without a shell; empty: none
      */
     public record Template(String input, Path output, List<String> validate, List<String> reload) {
         public Template {
@@ -90,13 +93,14 @@ public record NodeSettings(
      * @param schedule what a check uses when the registry does not say
      * @param consecutiveFailures failed checks in a row that take a backend out (HAProxy's {@code fall}); 1 to 100
      * @param recovery passed checks in a row that bring it back (HAProxy's {@code rise}); 1 to 100
-     * @param fastInterval from start to start while a backend is undecided; at most the interval is used
+     * @param fastInterval the time between the starts of checks while a backend is undecided; never more than the
+     *     interval
      * @param jitter each regular interval is shortened by up to this share of itself; 0 to 0.5
      * @param maxConcurrent checks in flight at once; a check beyond it is late, not failed; 1 to 65536
-     * @param passive whether a sign of trouble in HAProxy's own counters has a backend checked at once
+     * @param passive whether a sign of trouble in HAProxy's own counters triggers a check of the backend at once
      * @param judgement how one backend is judged beyond rise and fall
      * @param pool what a pool does beyond up and down
-     * @param frontDoor how this node looks at its own edge; empty: it does not
+     * @param frontDoor how this node checks its own proxy; empty if it does not
      */
     public record HealthChecks(
             Check.Schedule schedule,
@@ -122,8 +126,8 @@ public record NodeSettings(
                 Optional.of(FrontDoorRules.DEFAULT));
 
         /**
-         * From start to start of the checks that follow a sign of trouble: as many as a verdict needs, over one fast
-         * interval.
+         * Returns the interval of the checks that follow a sign of trouble. It spreads as many checks as a verdict
+         * needs over one fast interval.
          */
         public Duration succession() {
             return fastInterval.dividedBy(Math.max(1, consecutiveFailures - 1));
@@ -150,20 +154,22 @@ public record NodeSettings(
     }
 
     /**
-     * The HAProxy beside us.
+     * The settings for the local HAProxy.
      *
-     * @param socket its runtime API: a path, or {@code host:port}; empty: no HAProxy is driven
-     * @param masterSocket its master's runtime API, of the same form
-     * @param httpBind the bind of {@code builtin:haproxy-http}
-     * @param httpsBind its TLS bind
-     * @param certificate its certificate file
-     * @param tcpBind the address that {@code builtin:haproxy-tcp} binds each service's port on, {@code *} for all of IPv4;
-     *     empty: all of both families
-     * @param program the HAProxy that judges files; empty: the one on the path, or in {@code /usr/sbin}
-     * @param log where its access log goes: {@code stdout}, a UNIX socket or {@code host:port}; empty: nowhere
-     * @param config what it is started with ({@code -f}): a file or a directory; empty: found where it can be
-     * @param proxies whose connections to the http services begin with a header of the PROXY protocol, as CIDR
-     * @param trustedProxies whose X-Forwarded-For and X-Real-Ip are passed on, as CIDR; not present: every client's
+     * @param socket its runtime API, as a path or {@code host:port}; empty if no HAProxy is driven
+     * @param masterSocket its master process's runtime API, in the same form
+     * @param httpBind the bind address of {@code builtin:haproxy-http}
+     * @param httpsBind that template's bind address for TLS
+     * @param certificate that template's certificate file
+     * @param tcpBind the address on which {@code builtin:haproxy-tcp} binds each service's port; {@code *} for all IPv4
+     *     addresses, "" for all of both families
+     * @param program the HAProxy executable that validates files; empty for the one on the path or in {@code /usr/sbin}
+     * @param log where the access log goes: {@code stdout}, a UNIX socket or {@code host:port}; empty for no log
+     * @param config the file or directory that HAProxy is started with ({@code -f}); if empty, it is detected where
+     *     possible
+     * @param proxies the CIDR ranges whose connections to http services begin with a PROXY protocol header
+     * @param trustedProxies the CIDR ranges whose X-Forwarded-For and X-Real-Ip are passed on; if absent, those of
+     *     every client are
      */
     public record Haproxy(
             Optional<String> socket,
@@ -192,16 +198,17 @@ public record NodeSettings(
     }
 
     /**
-     * The Traefik beside us, for {@code builtin:traefik-http} and for the metrics.
+     * The settings for the local Traefik, used by {@code builtin:traefik-http} and for its metrics.
      *
-     * @param httpEntryPoint the entry point of plain HTTP; empty: routers name none, and listen on all default ones
-     * @param httpsEntryPoint the entry point of HTTPS; empty: Traefik ends no TLS for us
-     * @param certificateResolver the resolver of the certificates; empty: the entry point's own, or Traefik's store
-     * @param metrics where its own metrics are read; empty: nowhere
-     * @param passiveChecks whether it passes a pool over whose server refuses, before a check has noticed
-     * @param version its release; empty: not said
-     * @param api where it tells what it has; empty: beside the metrics, if they are read
-     * @param middlewares what each request passes first
+     * @param httpEntryPoint the entry point for plain HTTP; if empty, routers name none and listen on all default entry
+     *     points
+     * @param httpsEntryPoint the entry point for HTTPS; empty if Traefik terminates no TLS for Outrider's routers
+     * @param certificateResolver the certificate resolver; empty for the entry point's own, or Traefik's store
+     * @param metrics the URL of Traefik's metrics; empty if they are not read
+     * @param passiveChecks whether Traefik skips a pool whose server refuses connections, before a check has noticed
+     * @param version Traefik's release; empty if not configured
+     * @param api the URL of Traefik's API; if empty, it is looked for beside the metrics, if those are read
+     * @param middlewares the middlewares that every request passes first
      */
     public record Traefik(
             Optional<String> httpEntryPoint,
@@ -228,15 +235,16 @@ public record NodeSettings(
     }
 
     /**
-     * The HTTP interface.
+     * The settings of the HTTP interface.
      *
-     * @param listen where it listens
-     * @param tokenFile the file with the bearer token that changing calls need; empty: those from loopback alone
-     * @param readTokenFile the file with the token that reading needs as well; empty: it is free
-     * @param agentCheck where HAProxys elsewhere are told of drains; empty: nowhere
-     * @param tls what it shows, and whom it wants to see; empty: it speaks in the clear
-     * @param hosts names that it is called by, beside addresses and the names of nodes
-     * @param socket where this node's own commands reach it
+     * @param listen the address that it listens on
+     * @param tokenFile the file with the bearer token that changes need; if empty, changes are accepted only from
+     *     loopback
+     * @param readTokenFile the file with the token that reading needs; if empty, reading needs none
+     * @param agentCheck where remote HAProxy instances can ask for drains; empty for no listener
+     * @param tls its certificate and the CA for clients; empty for plain HTTP
+     * @param hosts the host names that it accepts in addition to addresses and node names
+     * @param socket the UNIX socket for commands on this node
      */
     public record Api(
             Endpoint listen,
@@ -261,23 +269,23 @@ public record NodeSettings(
     }
 
     /**
-     * TLS of the HTTP interface.
+     * The TLS settings of the HTTP interface.
      *
-     * @param own the certificate that it shows
-     * @param clientCa the authorities of those who may call; empty: callers show no certificate
+     * @param own the server certificate
+     * @param clientCa the CAs of the client certificates that are accepted; empty if clients need no certificate
      */
     public record ApiTls(CheckTls.Credentials own, Optional<Path> clientCa) {}
 
     /**
-     * The other sidecars.
+     * The settings for talking to the other sidecars.
      *
-     * @param list who they are; empty: the other {@code nodes:} of the registry at port 9180
-     * @param interval from one question to the next; 500 ms to 1 min
-     * @param tokenFile the file with the bearer token that all sidecars share; empty: none is asked for
-     * @param caFile the certificates that those reached by https are verified against; empty: the system's
-     * @param credentials the certificate that is shown to them; empty: none, or that of the HTTP interface
-     * @param store the engine that carries the exchange; empty: they ask each other
-     * @param observers with an engine: how many nodes check each backend at its interval; 1 to 100
+     * @param list the peers; if empty, the registry's other {@code nodes:} at port 9180
+     * @param interval the time between polls; 500 ms to 1 min
+     * @param tokenFile the file with the bearer token that all sidecars share; empty if none is required
+     * @param caFile the CAs for peers that are reached by https; empty for the system's CAs
+     * @param credentials the client certificate for peers; if empty, that of the HTTP interface, if it has one
+     * @param store the Redis or etcd that carries the exchange; if empty, the sidecars poll each other
+     * @param observers with a store, how many nodes check each backend at its full rate; 1 to 100
      */
     public record Peers(
             List<Peer> list,
@@ -300,7 +308,7 @@ public record NodeSettings(
             list = List.copyOf(list);
         }
 
-        /** The same, with that certificate to show. */
+        /** Returns these settings with the given client certificate. */
         public Peers showing(Optional<CheckTls.Credentials> own) {
             return new Peers(list, interval, tokenFile, caFile, own, store, observers);
         }
@@ -310,9 +318,10 @@ public record NodeSettings(
      * A collector that speaks OTLP over HTTP.
      *
      * @param endpoint its base URL; empty: nothing is sent
-     * @param signals what is sent
-     * @param interval from one look at the metrics to the next; 1 s to 1 h
-     * @param headersFile a file with one {@code Name: value} a line that it wants to see; empty: none
+     * @param signals the signals to send
+     * @param interval the time between exports of the metrics; 1 s to 1 h
+     * @param headersFile a file with the headers that the collector requires, one {@code Name: value} per line; empty:
+     *     none
      */
     public record Otlp(Optional<URI> endpoint, Set<Signal> signals, Duration interval, Optional<Path> headersFile) {
         public static final Otlp NONE =
@@ -334,11 +343,11 @@ public record NodeSettings(
     public record Peer(NodeName node, URI url) {}
 
     /**
-     * Where the event log goes beside standard output.
+     * Where the event log goes in addition to standard output.
      *
      * @param file the file; empty: nowhere else
-     * @param maxSize how large it may become, in bytes; 100,000 or more
-     * @param keep how many earlier files are kept beside it; 0 to 100
+     * @param maxSize how large the file may become, in bytes; 100,000 or more
+     * @param keep how many rotated files are kept; 0 to 100
      */
     public record Events(Optional<Path> file, long maxSize, int keep) {
         public static final Events DEFAULT = new Events(Optional.empty(), 10_000_000, 5);

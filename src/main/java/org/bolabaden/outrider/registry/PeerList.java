@@ -4,9 +4,9 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Who the peers are: those that the settings name, or the other nodes of the registry. Pure. */
+/** Lists this node's peers: those that the settings name, or else the other nodes of the registry. */
 public final class PeerList {
-    /** Where a node is asked that {@code peers.list} does not name. */
+    /** The API port of a peer that {@code peers.list} does not name. */
     public static final int PORT = 9180;
 
     private PeerList() {}
@@ -26,7 +26,7 @@ public final class PeerList {
         return all;
     }
 
-    // A fleet whose own interface speaks TLS does so on every node.
+    // If this node's API uses TLS, the API of every node in the fleet is assumed to use it.
     private static String scheme(NodeSettings settings) {
         return settings.api().tls().isPresent() ? "https" : "http";
     }

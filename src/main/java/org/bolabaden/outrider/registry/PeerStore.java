@@ -5,26 +5,27 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** An engine that the fleet has, and through which its sidecars tell each other what they see. */
+/** A shared Redis or etcd through which the sidecars exchange what they see. */
 public sealed interface PeerStore {
-    /** What the names of all its keys begin with. */
+    /** Returns the prefix of all keys that Outrider uses in the store. */
     String prefix();
 
-    /** The certificates that it is verified against; empty: it is not reached by TLS, or the system's hold. */
+    /** Returns the CAs that verify the store. It is empty without TLS, or if the system's CAs are used. */
     Optional<Path> caFile();
 
-    /** Who we are there; empty: it asks nobody. */
+    /** Returns the credentials for the store, or empty if it needs no login. */
     Optional<Login> login();
 
-    /** The client certificate that is shown; empty: none. */
+    /** Returns the client certificate for the store, or empty if there is none. */
     Optional<CheckTls.Credentials> credentials();
 
     /**
-     * A Redis.
+     * A Redis server as the peers' store.
      *
-     * @param service the service of the registry whose offered primary it is; empty, and no address: the only one that has a
-     *     primary
-     * @param address where it is, whoever the primary is; empty: that of the service
+     * @param service the service whose current primary is the store; without this and an address, the only service that
+     *     has a primary
+     * @param address a fixed address of the store, whichever server is the primary; if empty, the service's primary is
+     *     used
      */
     record Redis(
             Optional<ServiceName> service,
@@ -37,10 +38,10 @@ public sealed interface PeerStore {
             implements PeerStore {}
 
     /**
-     * An etcd.
+     * An etcd cluster as the peers' store.
      *
      * @param endpoints its members' client URLs, at least one; tried one after the other
-     * @param credentials the client certificate that is shown; empty: none
+     * @param credentials the client certificate to present; empty: none
      */
     record Etcd(
             List<URI> endpoints,

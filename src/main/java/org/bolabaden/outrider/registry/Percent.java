@@ -8,7 +8,7 @@ import java.util.Optional;
  * @param points 0 to 100
  */
 public record Percent(int points) implements Comparable<Percent> {
-    /** All of it. */
+    /** The share of 100 %. */
     public static final Percent FULL = new Percent(100);
 
     public Percent {
@@ -24,7 +24,10 @@ public record Percent(int points) implements Comparable<Percent> {
                 : Optional.empty();
     }
 
-    /** That share of a weight, rounded; at least 1, because weight 0 takes no sessions; 0 stays 0. */
+    /**
+     * Returns this share of a weight, rounded. The result is at least 1, because weight 0 takes no sessions, but a
+     * weight of 0 stays 0.
+     */
     public Weight of(Weight weight) {
         return weight.value() == 0 ? weight : new Weight(Math.max(1, Math.round(weight.value() * points / 100f)));
     }

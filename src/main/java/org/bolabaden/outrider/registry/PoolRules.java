@@ -4,21 +4,23 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a pool does beyond up and down; each rule is off unless the settings turn it on. docs/load-balancing.md explains them.
+ * The rules that adjust a pool beyond taking backends in and out; each rule is off unless the settings turn it on.
+ * docs/load-balancing.md explains them.
  *
- * @param slowStart how long a backend that recovered takes to its full weight; 1 s to 1 h; empty: none
+ * @param slowStart how long a backend that recovered takes to reach its full weight; 1 s to 1 h; empty: none
  * @param latencyWeights how slow answers cost weight; empty: not at all
- * @param panic the share of a service's backends below which verdicts are not believed; 1 to 100 %; empty: always believed
+ * @param panic the share of healthy backends below which a service's verdicts are ignored; 1 to 100 %; empty: never
+ *     ignored
  */
 public record PoolRules(
         Optional<Duration> slowStart, Optional<LatencyWeights> latencyWeights, Optional<Percent> panic) {
-    /** All rules off. */
+    /** The default, with all pool rules turned off. */
     public static final PoolRules NONE = new PoolRules(Optional.empty(), Optional.empty(), Optional.empty());
 
     /**
-     * Weights by how fast a backend answers its checks.
+     * Lowers the weight of backends that answer their checks slowly.
      *
-     * @param floor the least that a backend keeps of its weight; 1 to 100 %
+     * @param floor the smallest share of its weight that a backend keeps; 1 to 100 %
      */
     public record LatencyWeights(Percent floor) {
         public static final LatencyWeights DEFAULT = new LatencyWeights(new Percent(25));

@@ -2,23 +2,23 @@ package org.bolabaden.outrider.registry;
 
 import java.util.Optional;
 
-/** How it is found out which backend of a service may have its sessions: one at the most. */
+/** How the primary of a service is determined. The primary is the only backend that gets sessions. */
 public sealed interface PrimarySource {
-    /** A majority of Redis Sentinels says it, and the backend itself. */
+    /** The primary is the backend that a majority of Redis Sentinels names and that confirms the role itself. */
     record Sentinels(SentinelSettings settings) implements PrimarySource {}
 
     /**
-     * A person says it.
+     * The primary is named in services.yaml.
      *
-     * @param backend one of the service's own
+     * @param backend one of the service's backends
      */
     record Named(BackendId backend) implements PrimarySource {}
 
     /**
-     * Each backend is asked {@code ROLE}.
+     * The primary is found by sending {@code ROLE} to each backend.
      *
-     * @param login how to log in to it; empty: without
-     * @param tls how it is reached; {@link CheckTls#OFF}: in the clear
+     * @param login the credentials for the backends; empty for no login
+     * @param tls the TLS settings; {@link CheckTls#OFF} for plain TCP
      */
     record ByRole(Optional<Login> login, CheckTls tls) implements PrimarySource {}
 }

@@ -10,22 +10,22 @@ import org.bolabaden.outrider.observe.Event.Level;
 import org.bolabaden.outrider.observe.Worded;
 
 /**
- * Somebody who is told when something goes wrong, and when it is over.
+ * A receiver of notifications, which is told when a problem begins and when it ends.
  *
  * @param name unique among the receivers; a label of the metrics
  * @param target where messages go, and in which form
  * @param ca a PEM file with the authorities to trust; empty: the system's
- * @param selection what he is told of
- * @param pace how often
+ * @param selection which events are sent
+ * @param pace how often messages are sent
  */
 public record Receiver(String name, Target target, Optional<Path> ca, Selection selection, Pace pace) {
 
     /**
-     * What a receiver is told of.
+     * The events that a receiver is notified of.
      *
-     * @param minLevel the least level of an event that opens a problem
+     * @param minLevel the lowest level of an event that opens a problem
      * @param events names of events; empty: all
-     * @param services names of services; empty: all, and what concerns none in particular
+     * @param services names of services; empty: all, and events that belong to no service
      */
     public record Selection(Level minLevel, Set<String> events, Set<ServiceName> services) {
         public static final Selection DEFAULT = new Selection(Level.WARN, Set.of(), Set.of());
@@ -37,16 +37,16 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
     }
 
     /**
-     * How often a receiver is told.
+     * How often a receiver is notified.
      *
-     * @param groupFor how long to wait for more before a message goes; 0 s to 1 h
-     * @param repeatAfter how often what is still bad is told again; zero: never; else 1 min to 30 d
+     * @param groupFor how long to wait for more events before a message is sent; 0 s to 1 h
+     * @param repeatAfter how often an open problem is reported again; zero: never; else 1 min to 30 d
      * @param mostPerHour the most messages in any hour; 1 to 1,000
      */
     public record Pace(Duration groupFor, Duration repeatAfter, int mostPerHour) {
         public static final Pace DEFAULT = new Pace(Duration.ofSeconds(10), Duration.ofHours(4), 20);
 
-        /** It forgets alerts that are not sent again, and does the grouping itself. */
+        /** The pace for Alertmanager, which forgets alerts that are not repeated and does its own grouping. */
         public static final Pace ALERTMANAGER = new Pace(DEFAULT.groupFor, Duration.ofMinutes(1), 1_000);
 
         public Pace {
@@ -58,7 +58,7 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
 
     /** Where messages go. */
     public sealed interface Target {
-        /** Its key in watcher.yaml. */
+        /** Returns the key that selects this kind of target in watcher.yaml. */
         default String kind() {
             return switch (this) {
                 case Webhook webhook -> "webhook";
@@ -72,18 +72,18 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
     }
 
     /**
-     * A program of the user's own, which is sent JSON.
+     * A webhook of the user's own, which receives JSON.
      *
-     * @param token what proves to it that it is us; empty: nothing
-     * @param signatureFile the file with the key of the body's HMAC; empty: none
+     * @param token the secret that authenticates Outrider to the webhook; empty for none
+     * @param signatureFile the file with the key for the body's HMAC; empty for no signature
      */
     public record Webhook(Address url, Optional<Token> token, Optional<Path> signatureFile) implements Target {}
 
     /**
-     * A secret in a header.
+     * A secret that is sent to a webhook in a header.
      *
-     * @param header its name; empty: {@code Authorization: Bearer …}
-     * @param file the file whose first line it is
+     * @param header the header's name; empty: {@code Authorization: Bearer …}
+     * @param file the file whose first line is the secret
      */
     public record Token(Optional<String> header, Path file) {}
 
@@ -91,8 +91,8 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
      * A topic of ntfy.
      *
      * @param url with the topic as the last part of its path
-     * @param priority of a message with trouble, 1 to 5; empty: 5 for an error, else 4
-     * @param tags beside the one that says how bad it is
+     * @param priority the priority of a message about a problem, 1 to 5; empty: 5 for an error, else 4
+     * @param tags the tags to add to the one for the severity
      * @param tokenFile the file with the access token; empty: none
      */
     public record Ntfy(Address url, Optional<Integer> priority, List<String> tags, Optional<Path> tokenFile)
@@ -109,13 +109,13 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
     public record Slack(Address url) implements Target {}
 
     /**
-     * One of the services that take a message by one request, each in a form of its own.
+     * A messaging service that takes a message in one HTTP request, each service in its own format.
      *
-     * @param room the chat of Telegram, the room of Matrix; else empty
+     * @param room the Telegram chat or the Matrix room; "" for other services
      */
     public record Channel(Messenger service, Address url, Optional<Path> tokenFile, String room) implements Target {}
 
-    /** Which. */
+    /** The messaging services that a {@link Channel} can send to. */
     public enum Messenger implements Worded {
         TELEGRAM,
         GOTIFY,
@@ -127,11 +127,11 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
     }
 
     /**
-     * Mail.
+     * Notification by email.
      *
-     * @param server the SMTP server that takes it
-     * @param tls how the session is kept secret
-     * @param login who we are; empty: the server takes it without
+     * @param server the SMTP server that accepts the mail
+     * @param tls how the SMTP session is encrypted
+     * @param login the credentials; empty if the server needs none
      */
     public record Email(Endpoint server, MailTls tls, Optional<Login> login, String from, List<String> to)
             implements Target {
@@ -140,18 +140,18 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
         }
     }
 
-    /** How a session with a mail server is kept secret. */
+    /** How the session with an SMTP server is encrypted. */
     public enum MailTls {
-        /** It begins in the clear and must be upgraded. */
+        /** The session begins unencrypted and must be upgraded to TLS. */
         STARTTLS,
-        /** TLS from the first byte. */
+        /** The session uses TLS from the first byte. */
         TLS,
         NONE
     }
 
     /** A URL that may itself be a secret, as those of Discord and Slack are. */
     public sealed interface Address {
-        /** As it stands in watcher.yaml; not shown. */
+        /** A URL that is written in watcher.yaml. Only its host is ever shown. */
         record Written(URI url) implements Address {
             @Override
             public String toString() {
@@ -159,7 +159,7 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
             }
         }
 
-        /** The first line of a file. */
+        /** A URL that is read from the first line of a file. */
         record InFile(Path file) implements Address {}
     }
 }

@@ -10,7 +10,7 @@ import com.google.re2j.PatternSyntaxException;
  * @param text as it was written; 1 to 1024 characters
  */
 public record Regex(String text) {
-    /** The longest. */
+    /** The maximum length of an expression, in characters. */
     public static final int MOST = 1024;
 
     public Regex {
@@ -24,7 +24,7 @@ public record Regex(String text) {
         }
     }
 
-    /** Ready to match. */
+    /** Compiles the expression. */
     public Pattern pattern() {
         return Pattern.compile(text);
     }

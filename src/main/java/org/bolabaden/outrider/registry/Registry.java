@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param nodes by name, in the file's order
  * @param services by name, in the file's order, {@code http} before {@code tcp}
  * @param allowShrink whether the file itself says that losing most of what it listed is meant
- * @param discovery what the files say of services that containers' labels bring
- * @param forwarding what this node's proxies need for discovered routes; no part of the files
+ * @param discovery the rules for services that are discovered in container labels
+ * @param forwarding what this node's proxies need for discovered routes; it does not come from the files
  */
 public record Registry(
         String version,
@@ -24,7 +24,7 @@ public record Registry(
         boolean allowShrink,
         DiscoveryRules discovery,
         Forwarding forwarding) {
-    /** What is known before the first file was read. */
+    /** The registry before the first file has been read. */
     public static final Registry EMPTY = new Registry("none", Map.of(), Map.of(), false);
 
     public Registry {
@@ -32,38 +32,37 @@ public record Registry(
         services = Collections.unmodifiableMap(new LinkedHashMap<>(services));
     }
 
-    /** One whose files say nothing of services that labels bring. */
+    /** Creates a registry with the default rules for discovery. */
     public Registry(
             String version, Map<NodeName, Node> nodes, Map<ServiceName, Service> services, boolean allowShrink) {
         this(version, nodes, services, allowShrink, DiscoveryRules.ALL, Forwarding.NONE);
     }
 
     /**
-     * The same files, with more services than they name.
+     * Returns this registry with services added that its files do not name.
      *
-     * @param mark tells what came from elsewhere, and is part of the version
+     * @param mark identifies the added services, and becomes part of the version
      */
     public Registry with(Map<ServiceName, Service> all, String mark) {
         return new Registry(version + "+" + mark, nodes, all, allowShrink, discovery, forwarding);
     }
 
-    /** The same with what this node's proxies need for discovered routes. */
+    /** Returns this registry with the forwarding settings that this node's proxies need for discovered routes. */
     public Registry with(Forwarding other) {
         return new Registry(version, nodes, services, allowShrink, discovery, other);
     }
 
-    /** Whether it has services that the files do not name. */
+    /** Returns whether the registry has discovered services, which its files do not name. */
     public boolean isDiscovered() {
         return version.indexOf('+') >= 0;
     }
 
-    /** The version of the files alone. */
+    /** Returns the version of the files, without the mark for discovered services. */
     public String files() {
         int mark = version.indexOf('+');
         return mark < 0 ? version : version.substring(0, mark);
     }
 
-    /** The service of that name. */
     public Optional<Service> service(ServiceName name) {
         return Optional.ofNullable(services.get(name));
     }
@@ -76,16 +75,16 @@ public record Registry(
     }
 
     /**
-     * Whether a node is the one that calls itself so.
+     * Returns whether {@code node} is the node whose configured name is {@code self}.
      *
-     * @param self by the name or the address of its entry, by either in short, or by a name that has no entry
+     * @param self the name or address of a {@code nodes:} entry, a short form of either, or a name without an entry
      */
     public boolean isSelf(NodeName node, NodeName self) {
         NodeLookup directory = directory(self);
         return directory.isSelf(directory.nodeOf(node.value()));
     }
 
-    /** What the node that calls itself so is called here. */
+    /** Returns the registry's name for the node whose configured name is {@code self}. */
     public NodeName nameOf(NodeName self) {
         return directory(self).self();
     }

@@ -9,9 +9,10 @@ import java.util.Optional;
 import org.bolabaden.outrider.secret.PlainFile;
 
 /**
- * Says of what a registry names why it cannot be had on this node, with both remedies; empty: it can.
+ * Checks commands, hosts and files that a registry names against its rights on this node. Each method returns the
+ * reason for a refusal with both remedies, or empty if the use is allowed.
  *
- * @param rights what it may
+ * @param rights what the registry may do
  */
 public record RegistryLimits(RegistryRights rights) {
     private static final String ALLOW = " under registry_may in watcher.yaml";
@@ -31,7 +32,10 @@ public record RegistryLimits(RegistryRights rights) {
                                 + " expected a node's name or private address, or use_loopback: true" + ALLOW);
     }
 
-    /** What is there now counts too: the proxies read some of these files themselves, and would wait for a pipe for ever. */
+    /**
+     * Also checks the file that is at the path now: the proxies read some of these files themselves, and would block
+     * forever on a pipe.
+     */
     public Optional<String> ofFile(Path file) {
         if (!rights.mayRead(file) && !isReallyInside(file)) {
             String places = rights.places();
@@ -49,7 +53,7 @@ public record RegistryLimits(RegistryRights rights) {
                 : PlainFile.fault(file);
     }
 
-    /** By another name of the directory, as /var/run is one of /run. */
+    /** Returns whether the file is in an allowed directory once links are resolved, as /var/run resolves to /run. */
     private boolean isReallyInside(Path file) {
         try {
             Path real = file.toRealPath();
@@ -65,7 +69,10 @@ public record RegistryLimits(RegistryRights rights) {
         }
     }
 
-    /** Who may push to the registry may be able to lay a link too, where the directory is written by others. */
+    /**
+     * Looks for a link that neither root nor the directory's owner made. If others can write the directory, a user who
+     * can push to the registry might plant one.
+     */
     private boolean hasForeignLink(Path file) {
         for (Path allowed : rights.readFilesIn().orElse(List.of())) {
             for (Path part = file; part != null && part.startsWith(allowed); part = part.getParent()) {

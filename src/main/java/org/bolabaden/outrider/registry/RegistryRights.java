@@ -8,23 +8,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a registry may do on this node besides naming services: {@code registry_may} of watcher.yaml. Who may push to the
- * registry has these rights on each node that gives them. Pure.
+ * What a registry may do on this node besides naming services: {@code registry_may} of watcher.yaml. Anyone who can
+ * push to the registry has these rights on each node that grants them.
  *
  * @param runCommands whether checks may be commands
- * @param readFilesIn where the passwords and certificates that it names may lie; empty: anywhere
- * @param useLoopback whether it may name what listens on this node's loopback alone, and link-local addresses
+ * @param readFilesIn the directories that may hold the passwords and certificates that the registry names; empty:
+ *     anywhere
+ * @param useLoopback whether the registry may name this node's loopback addresses and link-local addresses
  */
 public record RegistryRights(boolean runCommands, Optional<List<Path>> readFilesIn, boolean useLoopback) {
-    /** Those of a node that does not say. */
+    /** All rights, which is the default if {@code registry_may} is not set. */
     public static final RegistryRights EVERYTHING = new RegistryRights(true, Optional.empty(), true);
 
-    /** None. */
+    /** No rights: the registry may only name services. */
     public static final RegistryRights NOTHING = new RegistryRights(false, Optional.of(List.of()), false);
 
     /**
-     * Where what listens on all addresses answers, and what listens on 127.0.0.1 does not. It is what Debian gives a machine's
-     * own name in /etc/hosts.
+     * The address that Debian gives a machine's own name in /etc/hosts. A server that listens on all addresses answers
+     * there, but one that listens on 127.0.0.1 does not.
      */
     private static final String OWN_NAME = "127.0.1.1";
 
@@ -32,7 +33,10 @@ public record RegistryRights(boolean runCommands, Optional<List<Path>> readFiles
         readFilesIn = readFilesIn.map(List::copyOf);
     }
 
-    /** Whether that path is below one of the directories, by its letters alone; one that climbs is not. */
+    /**
+     * Returns whether the path is below an allowed directory, judged by its text only. A path with {@code ..} is
+     * refused.
+     */
     boolean mayRead(Path file) {
         boolean climbs =
                 Stream.iterate(file, part -> part != null, Path::getParent).anyMatch(part -> part.endsWith(".."));
@@ -45,11 +49,12 @@ public record RegistryRights(boolean runCommands, Optional<List<Path>> readFiles
     }
 
     /**
-     * Which of the addresses that a name has may be connected to. Names are looked up long after the registry was read, and may
-     * lead elsewhere by then. This node's own name often leads to its loopback: what listens on all addresses is reached so.
+     * Returns the addresses of a name that may be connected to. Names are resolved long after the registry was read,
+     * and may point elsewhere by then. This node's own name often resolves to loopback; it is then given an address
+     * that reaches only servers that listen on all addresses.
      *
-     * @param ownName whether it is a name of this node
-     * @return none: the name leads to what the registry may not use
+     * @param ownName whether the name is a name of this node
+     * @return an empty list if the registry may use none of the addresses
      */
     List<InetAddress> mayUse(boolean ownName, List<InetAddress> found) {
         if (useLoopback) {
@@ -60,13 +65,13 @@ public record RegistryRights(boolean runCommands, Optional<List<Path>> readFiles
         return others.isEmpty() && ownName ? List.of(InetAddress.ofLiteral(OWN_NAME)) : others;
     }
 
-    /** Whether somebody who takes any of the addresses, as a proxy does, goes nowhere that the registry may not use. */
+    /** Returns whether all of the addresses are allowed, as they must be for a proxy that may pick any of them. */
     boolean mayBeTaken(List<InetAddress> found) {
         InetAddress ownName = InetAddress.ofLiteral(OWN_NAME);
         return useLoopback || found.stream().noneMatch(address -> Loopback.has(address) && !address.equals(ownName));
     }
 
-    /** The directories in words. */
+    /** Returns the allowed directories as text for a message. */
     String places() {
         return readFilesIn.orElse(List.of()).stream().map(Path::toString).collect(Collectors.joining(" or "));
     }

@@ -2,7 +2,10 @@ package org.bolabaden.outrider.registry;
 
 import org.bolabaden.outrider.observe.Worded;
 
-/** What may answer a visitor of a discovered route in place of the application. Address lists are told apart, with their ranges. */
+/**
+ * The kind of middleware that may answer a client of a discovered route in place of the application. IP allow lists are
+ * described separately, with their ranges.
+ */
 public enum RouteGuard implements Worded {
     NONE,
     /** A plugin, a middleware that Outrider does not know, or what an earlier release offers as guarded. It may be a login. */

@@ -9,17 +9,18 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * How this node passes on the requests of a discovered route at one of its two entry points.
+ * How this node forwards the requests of a discovered route at one of its two entry points.
  *
- * @param priority of this node's routers for it: below the labels, so that a node with the container serves by it
- * @param above their priority while this node's own container is sick, drained or away; empty: this node had none lately, or a router
- *     with an unknown rule has that priority
- * @param except rules of requests that these routers leave to others, whose priority may be no higher than theirs
- * @param tlsOptions the name of the TLS options of these routers; empty: those of the entry point
- * @param terms what the route's owners ask for
- * @param guard what this node's own label asks for; empty: nothing, or there is no such label
- * @param edges the other nodes that may get the requests, the first owner in front, each with the URL of its entry point
- * @param way by which hop they get them
+ * @param priority the priority of this node's routers for the route; it is below that of the labels, so that a node
+ *     with the container serves from it
+ * @param above the routers' priority while this node's own container is unhealthy, drained or gone; empty if this node
+ *     had no container lately, or if a router with an unknown rule has that priority
+ * @param except rules of requests that these routers leave to other routers, whose priority may be no higher
+ * @param tlsOptions the name of the routers' TLS options; empty for those of the entry point
+ * @param terms what the route's owners require about the client's address
+ * @param guard the router that protects this node's own label; empty if none is needed or there is no such label
+ * @param edges the other nodes that may get the requests, the first owner first, each with the URL of its entry point
+ * @param way how the requests get to those nodes
  */
 public record RouteLeg(
         EdgeScheme scheme,
@@ -39,19 +40,24 @@ public record RouteLeg(
 
     /** How a request gets from this node's Traefik to the owner's. */
     public enum Way {
-        /** Directly. The owner sees this node's address, and the visitor's in X-Forwarded-For. */
+        /**
+         * The request goes directly to the owner, which sees this node's address, and the client's in X-Forwarded-For.
+         */
         HEADERS,
-        /** Through this node's HAProxy to the one owner, with the visitor's address. */
+        /**
+         * The request goes through this node's HAProxy to the only owner, and the PROXY protocol carries the client's
+         * address.
+         */
         PROXY,
-        /** The same through a backend of HAProxy that is the route's own and chooses among the owners. */
+        /** Like {@link #PROXY}, but through the route's own HAProxy backend, which balances over several owners. */
         PROXY_POOL
     }
 
     /**
-     * The router that refuses requests of other nodes which have not taken care of the visitor's address.
+     * The router that refuses requests from other nodes that did not handle the client's address.
      *
-     * @param priority above the label that it protects
-     * @param except rules of this node's other routes that have the same priority, and keep their requests
+     * @param priority a priority above that of the label's router, which it protects
+     * @param except the rules of this node's other routes that have the same priority and must keep their requests
      */
     public record Guard(int priority, AddressTerms terms, List<String> except) {
         public Guard {

@@ -9,7 +9,7 @@ public enum Section {
     /** Services that are found by port. */
     TCP;
 
-    /** The key in the file. */
+    /** Returns the section's key in services.yaml. */
     public String key() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who is asked for the primary of a Redis service.
+ * The Sentinels that name the primary of a Redis service.
  *
- * @param master the name that the sentinels monitor it under
- * @param sentinels where they listen; at least one
- * @param redis how to log in to the Redis servers; empty: without
- * @param login how to log in to the sentinels; empty: without
- * @param redisTls how the Redis servers are reached; {@link CheckTls#OFF}: in the clear
- * @param sentinelTls how the sentinels are
- * @param isolation how long the present primary stays while no majority of the sentinels is heard; empty: for good
+ * @param master the name under which the Sentinels monitor the service
+ * @param sentinels their addresses; at least one
+ * @param redis the credentials for the Redis servers; empty for no login
+ * @param login the credentials for the Sentinels; empty for no login
+ * @param redisTls the TLS settings for the Redis servers; {@link CheckTls#OFF} for plain TCP
+ * @param sentinelTls the TLS settings for the Sentinels
+ * @param isolation how long the current primary is kept while no majority of the Sentinels answers; empty for no limit
  */
 public record SentinelSettings(
         String master,

@@ -4,16 +4,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a host name is served that containers' labels bring: an entry of services.yaml without {@code backends}.
+ * The settings for a host name that is discovered in container labels: an entry of services.yaml without
+ * {@code backends}.
  *
- * @param balance how new requests are spread over its nodes
- * @param check what is asked of the application through each node's Traefik; empty: anything, as long as it answers
- * @param maintenance when trouble with it is expected
- * @param nodes the only ones whose containers serve it, whatever their labels call them; empty: any
+ * @param balance how new requests are spread over the host's nodes
+ * @param check the check of the application through each node's Traefik; if empty, any answer passes
+ * @param maintenance the host's maintenance windows
+ * @param nodes the only nodes whose containers serve the host, whatever their labels call them; empty for all nodes
  */
 public record ServedHost(
         Balance balance, Optional<Check.Http> check, List<MaintenanceWindow> maintenance, List<NodeName> nodes) {
-    /** One that services.yaml says nothing of. */
+    /** The defaults for a host that has no entry in services.yaml. */
     public static final ServedHost STANDARD =
             new ServedHost(Balance.ROUNDROBIN, Optional.empty(), List.of(), List.of());
 

@@ -6,23 +6,24 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * What users ask any node for.
+ * A service of the registry, which clients can reach through any node.
  *
- * @param name unique in the registry, over both sections
- * @param section where the file has it
+ * @param name unique in the registry, across both sections
+ * @param section the section of services.yaml that has the service
  * @param aliases further host names ({@code http} only)
  * @param port the port that the proxies bind ({@code tcp} only)
- * @param balance how a pool is used
- * @param cache what the edge may cache ({@code http} only)
- * @param primary how the one backend is found that may have its sessions; empty: all of them are a pool
- * @param dependsOn the services without which this one cannot work: names in the registry, no cycle
- * @param maintenance when trouble with it is expected
- * @param backends in the file's order, ids unique
- * @param readsOf the service whose replicas these backends are, where one is; empty: it is a service of its own
- * @param ownBinds those of the backends at whose port the HAProxy beside us would listen, and so connect to itself
- * @param middlewares what each request passes first in Traefik ({@code http} only); empty: nobody said
- * @param route how it is reached where containers' labels gave it to Traefik; empty: its backends are written down
- * @param site what the edge does for it
+ * @param balance how traffic is spread over the pool
+ * @param cache what the proxy may cache ({@code http} only)
+ * @param primary how the single backend that gets all sessions is found; if empty, the backends are a pool
+ * @param dependsOn the services that this one needs, by their names in the registry and without a cycle
+ * @param maintenance the service's maintenance windows
+ * @param backends in the file's order, with unique ids
+ * @param readsOf for a read pool, the service whose replicas are its backends; empty for an ordinary service
+ * @param ownBinds the backends on whose port the local HAProxy would listen, so that it would connect to itself
+ * @param middlewares the Traefik middlewares that each request passes first ({@code http} only); empty if not
+ *     configured
+ * @param route the route of a service that was discovered in container labels; empty if its backends are configured
+ * @param site what the proxy does for the service besides forwarding
  */
 public record Service(
         ServiceName name,
@@ -49,7 +50,7 @@ public record Service(
         middlewares = middlewares.map(List::copyOf);
     }
 
-    /** One whose traffic is passed on as it comes. */
+    /** Creates a service whose traffic is forwarded unchanged. */
     public Service(
             ServiceName name,
             Section section,
@@ -83,7 +84,7 @@ public record Service(
                 Site.PLAIN);
     }
 
-    /** The names and patterns that it answers for; of a tcp service, by SNI. */
+    /** Returns the host names and patterns that the service serves. A tcp service is matched by SNI. */
     public List<HostPattern> hosts() {
         List<String> own = section == Section.HTTP && site.reach().hosts().isEmpty()
                 ? List.of(name.value())
@@ -99,13 +100,13 @@ public record Service(
                 .toList();
     }
 
-    /** What is spoken to its backends. */
+    /** Returns the protocol that proxies and checks use with the service's backends. */
     public WireProtocol wire() {
         return backends.isEmpty() ? WireProtocol.PLAIN : backends.getFirst().wire();
     }
 
-    /** The same, with backends at whose port HAProxy would listen. */
-    public Service at(List<BackendId> own) {
+    /** Returns this service with the given backends marked as conflicting with a port that HAProxy would listen on. */
+    public Service withPortConflicts(List<BackendId> conflicts) {
         return new Service(
                 name,
                 section,
@@ -118,19 +119,21 @@ public record Service(
                 maintenance,
                 backends,
                 readsOf,
-                own,
+                conflicts,
                 middlewares,
                 route,
                 site);
     }
 
-    /** The Redis Sentinels that tell its primary; empty: none do. */
+    /** Returns the settings of the Redis Sentinels that name the service's primary, if it has any. */
     public Optional<SentinelSettings> sentinel() {
         return primary.filter(PrimarySource.Sentinels.class::isInstance)
                 .map(source -> ((PrimarySource.Sentinels) source).settings());
     }
 
-    /** Whether that is its name or a host of which it has all paths; case does not matter. */
+    /**
+     * Returns whether the text is the service's name, or a host whose paths all belong to the service. Case is ignored.
+     */
     public boolean isCalled(String text) {
         return name.value().equalsIgnoreCase(text)
                 || (site.reach().paths().isEmpty() && aliases.stream().anyMatch(text::equalsIgnoreCase))
@@ -139,7 +142,10 @@ public record Service(
                         && site.reach().hosts().stream().anyMatch(text::equalsIgnoreCase));
     }
 
-    /** Whether one of the backends runs on this node: then that one serves while healthy, and peers are the fallback. */
+    /**
+     * Returns whether a backend runs on this node. A local backend serves while it is healthy, and those on peers are
+     * the fallback.
+     */
     public boolean hasLocal() {
         return backends.stream().anyMatch(Backend::local);
     }

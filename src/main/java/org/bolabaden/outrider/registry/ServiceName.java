@@ -10,7 +10,8 @@ import org.bolabaden.outrider.observe.PrintableText;
  * @param value 1 to 253 letters, digits, dots, hyphens or underscores; starts with a letter or a digit
  */
 public record ServiceName(String value) implements Comparable<ServiceName> {
-    // What HAProxy accepts in a proxy's name and DNS in a host's; nothing that a template could take for syntax.
+    // Allows only characters that are valid both in an HAProxy proxy name and in a host name, and that no template
+    // could take for syntax.
     private static final Pattern VALID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,252}");
 
     private static final int LONGEST_SHOWN = 100;

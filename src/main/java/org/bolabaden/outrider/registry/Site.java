@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the edge does for a service besides passing its traffic on. Immutable.
+ * What the proxy does for a service besides forwarding its traffic. The record is immutable.
  *
- * @param reach which requests are its own
- * @param access who gets in
- * @param changes what is changed on the way
- * @param entrance how TLS and the PROXY protocol come in
- * @param sticky whether a visitor stays with one backend
- * @param timeout for how long a backend may be silent; empty: as the proxy has it
- * @param maxSessions that this node gives one backend at once; others wait
- * @param errorPages the proxy's own answers, each in a file whose name is its status
+ * @param reach which requests belong to the service
+ * @param access which clients are admitted
+ * @param changes how requests and responses are modified
+ * @param entrance how TLS and the PROXY protocol are handled on incoming connections
+ * @param sticky whether a client stays with one backend
+ * @param timeout how long a backend may be silent; empty for the proxy's default
+ * @param maxSessions the most sessions that this node gives one backend at once; further sessions wait
+ * @param errorPages files that replace the proxy's own error pages, each named after its status
  */
 public record Site(
         Reach reach,
@@ -29,7 +29,7 @@ public record Site(
         Optional<Duration> timeout,
         Optional<Integer> maxSessions,
         List<Path> errorPages) {
-    /** Where services.yaml says nothing of it. */
+    /** The defaults, for a service that has none of these keys in services.yaml. */
     public static final Site PLAIN = new Site(
             new Reach(List.of(), List.of()),
             new Access(List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()),
@@ -41,19 +41,21 @@ public record Site(
             List.of());
 
     /**
-     * Which requests or connections are a service's.
+     * The requests or connections that belong to a service.
      *
-     * @param hosts names and patterns in place of its own name; of a tcp service, what clients ask for by SNI
-     * @param paths each with all below it, or alone if it ends with {@code $}; without a slash at the end; none: all
+     * @param hosts names and patterns that replace the service's own name; for a tcp service, the names that clients
+     *     send by SNI
+     * @param paths each matches everything below it, or only itself if it ends with {@code $}; none ends in a slash; an
+     *     empty list matches all paths
      */
     public record Reach(List<String> hosts, List<String> paths) {}
 
     /**
-     * Who gets in, and with how much.
+     * The access rules and limits of a service.
      *
-     * @param allowed addresses, as CIDR; none: all
-     * @param users a file as htpasswd writes it
-     * @param largestBody of a request, in bytes
+     * @param allowed the client addresses that are admitted, as CIDR; an empty list admits all
+     * @param users a file of logins, as htpasswd writes it
+     * @param largestBody the maximum size of a request body, in bytes
      */
     public record Access(
             List<String> allowed,
@@ -63,19 +65,19 @@ public record Site(
             Optional<Long> largestBody) {}
 
     /**
-     * A server that is asked about each request.
+     * An authentication server that is asked about each request.
      *
-     * @param headers of its answer that the backend gets, and no visitor can set
+     * @param headers the headers of its response that are passed to the backend, and that no client can set
      */
     public record ForwardAuth(URI url, List<String> headers) {}
 
-    /** So many requests of one address in that time. */
+    /** A rate limit: one client address may make this many requests in the period. */
     public record Rate(int requests, Duration period) {}
 
     /**
-     * What is changed on the way. A header without a value is taken away.
+     * How the proxy modifies requests and responses. A header with an empty value is removed.
      *
-     * @param redirects from a host, a path, or all below a path that ends with a star, to a URL or a path
+     * @param redirects maps a host, a path, or a path that ends with a star and covers all below it, to a URL or a path
      */
     public record Changes(
             boolean stripPath,
@@ -83,20 +85,20 @@ public record Site(
             Map<String, String> responseHeaders,
             boolean compress,
             Map<String, String> redirects) {
-        /** The hosts whose visitors are sent elsewhere. */
+        /** Returns the hosts whose requests are redirected. */
         public Stream<String> formerHosts() {
             return redirects.keySet().stream().filter(from -> !from.startsWith("/"));
         }
     }
 
     /**
-     * How connections come in.
+     * How the proxy accepts a service's connections.
      *
-     * @param resolver Traefik's, of the certificate
-     * @param options Traefik's, of TLS
-     * @param plain whether plain HTTP is served, and not sent to HTTPS
-     * @param certificate with which HAProxy ends the TLS of a tcp service
-     * @param proxies whose connections begin with a header of the PROXY protocol, as CIDR
+     * @param resolver the name of Traefik's certificate resolver
+     * @param options the name of Traefik's TLS options
+     * @param plain whether plain HTTP is served instead of being redirected to HTTPS
+     * @param certificate the certificate with which HAProxy terminates the TLS of a tcp service
+     * @param proxies the CIDR ranges whose connections begin with a PROXY protocol header
      */
     public record Entrance(
             Optional<String> resolver,
@@ -105,7 +107,7 @@ public record Site(
             Optional<Path> certificate,
             List<String> proxies) {}
 
-    /** Whether somebody may be kept out. */
+    /** Returns whether the service may restrict access, by address, login or TLS options. */
     public boolean isGuarded() {
         return !access.allowed.isEmpty()
                 || access.users.isPresent()

@@ -5,27 +5,27 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.Heartbeat;
 import org.bolabaden.outrider.observe.Worker;
 
-/** A part of the sidecar that works from its start to its end, by the configuration that runs. */
+/** A part of the sidecar that runs from its start to its stop, and follows the configuration in force. */
 public interface Stage extends AutoCloseable {
-    /** Its own threads: begun, watched and ended with it. */
+    /** Returns the stage's own threads, which are started, watched and stopped with it. */
     default List<Worker> workers() {
         return List.of();
     }
 
-    /** Begins the work; once. What to work on comes with {@link #configure}. */
+    /** Starts the stage. It is called once, and the configuration follows through {@link #configure}. */
     default void start() {
         workers().forEach(Worker::start);
     }
 
-    /** This runs from now on: told right after the start, and with each change. Never called twice at once. */
+    /** Gives the stage the configuration in force, right after the start and after each change. Calls never overlap. */
     default void configure(Configuration running) {}
 
-    /** Its threads, which have to be at work. */
+    /** Returns the heartbeats that show whether the stage's threads are alive. */
     default Stream<Heartbeat> heartbeats() {
         return workers().stream().map(Worker::heartbeat);
     }
 
-    /** Ends the work, and leaves the proxies as they are. */
+    /** Stops the stage, and leaves the proxies as they are. */
     @Override
     default void close() {
         workers().forEach(Worker::close);

@@ -3,9 +3,9 @@ package org.bolabaden.outrider.registry;
 import java.util.List;
 
 /**
- * The status page for everybody.
+ * The settings of the public status page.
  *
- * @param services those alone that it shows, in this order
+ * @param services the only services that the page shows, in this order
  */
 public record StatusPageSettings(Endpoint listen, String title, List<ServiceName> services) {
     public StatusPageSettings {

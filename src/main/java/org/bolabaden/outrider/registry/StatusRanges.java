@@ -18,8 +18,8 @@ public record StatusRanges(List<Range> ranges) {
     public static final StatusRanges DEFAULT = new StatusRanges(List.of(new Range(200, 399)));
 
     /**
-     * What counts as healthy when nobody wrote what to ask either: any answer that is no fault of the server's. At "/" many
-     * applications have nothing (404), or a login (401, 403).
+     * The codes that pass when no request is configured either: any response that is not a server error. At "/" many
+     * applications have no page (404) or a login (401, 403).
      */
     public static final StatusRanges ANY_ANSWER = new StatusRanges(List.of(new Range(200, 499)));
 

@@ -2,18 +2,18 @@ package org.bolabaden.outrider.registry;
 
 import java.util.Optional;
 
-/** What the answer over TCP must have. */
+/** What the response to a TCP check must contain. */
 public sealed interface TcpExpectation {
-    /** These bytes, within the first 64 KiB. */
+    /** The first 64 KiB of the response must contain these bytes. */
     record Containing(EscapedBytes octets) implements TcpExpectation {}
 
-    /** Something in which the expression is found, within the first 16 KiB. */
+    /** The first 16 KiB of the response must contain a match of the regular expression. */
     record Matching(Regex regex) implements TcpExpectation {}
 
     /**
-     * Reads the written form: a text, or a tilde and an expression. Empty when the text is not one.
+     * Parses a text with escapes, or a tilde followed by a regular expression. Returns empty if the text is invalid.
      *
-     * @throws IllegalArgumentException when the expression is not one
+     * @throws IllegalArgumentException when the regular expression is invalid
      */
     static Optional<TcpExpectation> parse(String written) {
         return written.startsWith("~")

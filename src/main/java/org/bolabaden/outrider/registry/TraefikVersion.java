@@ -6,16 +6,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A release of Traefik 3. What its dynamic configuration knows differs by release, and one key that it does not know makes it
+ * A release of Traefik 3. The keys of its dynamic configuration differ by release, and one unknown key makes Traefik
  * drop every file of the provider.
  *
- * @param patch {@link #NEWEST} when only the minor release is known: {@code 3.6} is what the image of that tag has
+ * @param patch {@link #NEWEST} when only the minor release is known: {@code 3.6} means the newest patch, like the image
+ *     with that tag
  */
 public record TraefikVersion(int major, int minor, int patch) implements Comparable<TraefikVersion> {
-    /** The patch of {@code 3.6}. */
+    /**
+     * The patch number of a version that is written without one, such as {@code 3.6}. It stands for the newest patch.
+     */
     public static final int NEWEST = Integer.MAX_VALUE;
 
-    /** The pattern of what {@link #parse} takes. */
+    /** The regular expression for the versions that {@link #parse} accepts. */
     public static final String PATTERN = "v?3\\.[0-9]{1,3}(\\.[0-9]{1,3}(-[A-Za-z0-9.-]{1,30})?)?";
 
     private static final Pattern PARTS =
@@ -35,7 +38,7 @@ public record TraefikVersion(int major, int minor, int patch) implements Compara
                 : Optional.empty();
     }
 
-    /** Whether it is that release or a later one. */
+    /** Returns whether this release is the given one or a later one. */
     public boolean isAtLeast(TraefikVersion other) {
         return compareTo(other) >= 0;
     }

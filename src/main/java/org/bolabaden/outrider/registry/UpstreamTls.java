@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param serverName the name that is asked for (SNI) and that the certificate must have; empty: the URL's host
  */
 public record UpstreamTls(Optional<Path> ca, Optional<String> serverName) {
-    /** The system's authorities, the URL's host. */
+    /** The default: the system's CAs are trusted, and the certificate must name the URL's host. */
     public static final UpstreamTls DEFAULT = new UpstreamTls(Optional.empty(), Optional.empty());
 
     public UpstreamTls {

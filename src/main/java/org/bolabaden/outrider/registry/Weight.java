@@ -6,10 +6,10 @@ package org.bolabaden.outrider.registry;
  * @param value 0 (no new sessions) to 256
  */
 public record Weight(int value) {
-    /** HAProxy's upper bound, and so ours. */
+    /** The largest weight, which is HAProxy's upper limit. */
     public static final int MAX = 256;
 
-    /** What a backend weighs when the registry does not say: the same for all, with room on both sides. */
+    /** The weight of a backend if the registry gives none. It leaves room for both higher and lower weights. */
     public static final Weight DEFAULT = new Weight(100);
 
     public static final Weight ZERO = new Weight(0);

@@ -1,9 +1,10 @@
 /**
- * The first stage: what the user wrote. In come services.yaml with its includes and watcher.yaml; out go one immutable
- * {@link org.bolabaden.outrider.registry.Registry} and this node's
+ * The first stage, which reads the user's configuration. From services.yaml with its includes and watcher.yaml it makes
+ * one immutable {@link org.bolabaden.outrider.registry.Registry} and this node's
  * {@link org.bolabaden.outrider.registry.NodeSettings}, or a list of errors that each name file, line and column.
  *
- * <p>Nothing here judges, resolves a name or talks to a network, and a file with an error never replaces what runs.
+ * <p>Nothing here checks a backend, resolves a name or uses the network, and a file with an error never replaces the
+ * configuration in force.
  */
 @NullMarked
 package org.bolabaden.outrider.registry;

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.notify.DiscordBody;
 import org.bolabaden.outrider.notify.Message;
 import org.bolabaden.outrider.registry.Receiver;
 
-/** The one request by which a service takes a message. */
+/** The single HTTP request that delivers a message to a messaging service. */
 record ChannelRequest(HttpMethod method, URI url, Map<String, String> headers, String body) {
     static ChannelRequest post(URI url, Map<String, String> headers, String body) {
         return new ChannelRequest(HttpMethod.POST, url, headers, body);
@@ -52,7 +52,7 @@ record ChannelRequest(HttpMethod method, URI url, Map<String, String> headers, S
         };
     }
 
-    /** Without {@code wait=true} Discord says yes before it has looked at the message. */
+    /** Adds {@code wait=true}, without which Discord reports success before it has validated the message. */
     static ChannelRequest toDiscord(Message message, URI url) {
         String others = Stream.ofNullable(url.getRawQuery())
                 .flatMap(query -> Stream.of(query.split("&", -1)))
@@ -62,7 +62,7 @@ record ChannelRequest(HttpMethod method, URI url, Map<String, String> headers, S
         return post(URI.create(withoutQuery(url) + "?wait=true" + others), Map.of(), DiscordBody.of(message));
     }
 
-    /** A server's URL is written with that path or without. */
+    /** Appends the API's path to a server's URL, unless the user has already written it. */
     private static URI below(URI url, String path) {
         String base = withoutQuery(url).replaceFirst("/+$", "");
         return URI.create((base.endsWith(path) ? base : base + path)

@@ -8,12 +8,12 @@ import java.util.List;
 public record DeliveryCounts(MeterRegistry meters) {
     private static final List<String> RESULTS = List.of("success", "failure", "dropped");
 
-    /** Shows a receiver, at nought. */
+    /** Creates a receiver's counters at zero. */
     void begin(String receiver) {
         RESULTS.forEach(result -> counter(receiver, result));
     }
 
-    /** A receiver is no more. */
+    /** Removes the counters of a receiver that is no longer configured. */
     void end(String receiver) {
         RESULTS.forEach(result -> meters.remove(counter(receiver, result)));
     }

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.bolabaden.outrider.http.HttpCaller;
 
-/** Posts one message, and knows what the answer means. */
+/** Posts one message over HTTP, and interprets the response. */
 final class HttpPost {
     private static final int TOO_MANY = 429;
     private static final int LONGEST_READ = 4_096;
@@ -26,7 +26,7 @@ final class HttpPost {
         this.http = new HttpCaller(vertx, deadline, LONGEST_READ);
     }
 
-    /** Posts it; the future fails when nobody answers. */
+    /** Sends the request. The future fails if no response comes. */
     Future<Outcome> send(ChannelRequest asked, Optional<Path> ca) {
         RequestOptions request = HttpCaller.request(asked.method(), asked.url())
                 .putHeader("Content-Type", "application/json; charset=utf-8");
@@ -51,7 +51,10 @@ final class HttpPost {
         return body.isBlank() ? "" : ": " + body;
     }
 
-    /** Slack and ntfy say it in the header, in whole seconds; Discord, Telegram and Matrix in their JSON. */
+    /**
+     * Returns the pause that the receiver asks for. Slack and ntfy give it in a header, in whole seconds; Discord,
+     * Telegram and Matrix give it in their JSON.
+     */
     private static Optional<Duration> pause(HttpCaller.Answer answer) {
         return retryAfterInBody(answer.body())
                 .or(() -> answer.retryAfter().flatMap(HttpPost::seconds))

@@ -33,9 +33,9 @@ final class Mail {
     }
 
     /**
-     * Sends it; the future fails when the server refuses it.
+     * Sends the mail; the future fails when the server refuses it.
      *
-     * @param node whose sidecar it is, for the greeting
+     * @param node this node's name, for the SMTP greeting
      * @throws IOException when the password cannot be read
      */
     Future<Outcome> send(Email how, Optional<Path> ca, MailText text, String node, SecretFiles secrets)
@@ -54,7 +54,7 @@ final class Mail {
                 .timeout(deadline.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Ends at the deadline, whoever still waits. */
+    /** Closes the SMTP client by the deadline, even if the server has not answered. */
     private Future<MailResult> send(MailMessage mail, MailConfig config) {
         MailClient client = MailClient.create(vertx, config);
         return client.sendMail(mail)
@@ -68,7 +68,8 @@ final class Mail {
                 .setPort(how.server().port())
                 .setOwnHostname(node)
 
-                // Else the password goes out as a token of XOAUTH2 first, which spoils the login after it.
+                // XOAUTH2 is left out, or the password would first be sent as its token, which spoils the login that
+                // follows.
                 .setAuthMethods("PLAIN LOGIN CRAM-MD5 CRAM-SHA1 CRAM-SHA256 DIGEST-MD5 NTLM")
                 .setKeepAlive(false)
                 .setMaxPoolSize(1)

@@ -23,20 +23,21 @@ import org.bolabaden.outrider.registry.Receiver.Slack;
 import org.bolabaden.outrider.registry.Receiver.Token;
 import org.bolabaden.outrider.registry.Receiver.Webhook;
 
-/** Brings one message to one receiver, in that one's form, within a deadline. */
+/** Delivers one message to one receiver, in that receiver's format and within a deadline. */
 public final class MessageSender {
     private static final int LONGEST_TOLD = 220;
     private static final Duration HTTP_DEADLINE = Duration.ofSeconds(5);
-    // Mail servers let strangers wait before they greet, postscreen for six seconds.
+    // Mail gets a longer deadline, because servers make unknown clients wait for the greeting; postscreen takes six
+    // seconds.
     private static final Duration MAIL_DEADLINE = Duration.ofSeconds(30);
 
     private final HttpPost http;
     private final Mail mail;
 
     /**
-     * Makes connections of its own with that Vert.x.
+     * Creates a sender that opens its own connections.
      *
-     * @param vertx stays open
+     * @param vertx the Vert.x instance to use, which the sender does not close
      */
     public MessageSender(Vertx vertx) {
         http = new HttpPost(vertx, HTTP_DEADLINE);
@@ -44,10 +45,10 @@ public final class MessageSender {
     }
 
     /**
-     * Waits until it is delivered, refused, or the deadline is over: five seconds, or thirty for mail. Never throws for a
-     * receiver's sake.
+     * Sends a message, and waits until it is delivered or refused, or the deadline passes: five seconds, or thirty for
+     * mail. A receiver's failure is returned, never thrown.
      *
-     * @throws InterruptedException when the thread is to end
+     * @throws InterruptedException when the thread is asked to stop
      */
     public Outcome deliver(Message message, Receiver receiver) throws InterruptedException {
         return deliver(Delivery.first(message), receiver);
@@ -78,10 +79,12 @@ public final class MessageSender {
         return words.contains("SSL") ? "; see that its certificate is valid, and of an authority in ca" : "";
     }
 
-    /** In this order: of a secret that is cut off, a part would be left. */
+    /**
+     * Removes secrets from a receiver's answer and then shortens it. In the other order, part of a secret could remain.
+     */
     static String told(String words, SecretFiles secrets) {
         String clean = secrets.without(words);
-        // What is no answer is ours, and may name a file.
+        // Only an HTTP response is filtered further. Any other text is Outrider's own, and may name a file.
         return PrintableText.line(
                 clean.startsWith("HTTP ") ? ProgramOutput.ofAny().shown(clean) : clean, LONGEST_TOLD);
     }
@@ -133,7 +136,9 @@ public final class MessageSender {
         return http.send(ChannelRequest.post(secrets.url(hook.url()), headers, body), receiver.ca());
     }
 
-    /** The topic is the last part of the URL's path, and what is published as JSON goes to the path above. */
+    /**
+     * Publishes to ntfy. The topic is the last segment of the URL's path, and the JSON is posted to the path above it.
+     */
     private Future<Outcome> ntfy(Message message, Receiver receiver, Ntfy ntfy, SecretFiles secrets)
             throws IOException {
         URI url = secrets.url(ntfy.url());

@@ -16,21 +16,21 @@ import org.bolabaden.outrider.registry.Receiver;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Stage;
 
-/** All receivers: follows the event log, and the settings as they change. */
+/** The stage that notifies all receivers. It follows the event log, and the settings as they change. */
 public final class Notifications implements Stage {
     private final String node;
-    private final MessageSender courier;
+    private final MessageSender sender;
     private final InstantSource clock;
     private final EventLog events;
     private final DeliveryCounts counts;
     private final Runnable unfollow;
-    private volatile Map<String, ReceiverWorker> bells = Map.of();
+    private volatile Map<String, ReceiverWorker> receiverWorkers = Map.of();
 
-    /** Follows the log from now on; nobody is told before {@link #follow}. */
+    /** Subscribes to the event log. No receiver is notified before {@link #follow} is called. */
     public Notifications(
-            String node, MessageSender courier, InstantSource clock, EventLog events, DeliveryCounts counts) {
+            String node, MessageSender sender, InstantSource clock, EventLog events, DeliveryCounts counts) {
         this.node = node;
-        this.courier = courier;
+        this.sender = sender;
         this.clock = clock;
         this.events = events;
         this.counts = counts;
@@ -38,7 +38,7 @@ public final class Notifications implements Stage {
     }
 
     private void heard(RecordedEvent event) {
-        bells.values().forEach(bell -> bell.heard(event));
+        receiverWorkers.values().forEach(worker -> worker.heard(event));
     }
 
     @Override
@@ -47,25 +47,25 @@ public final class Notifications implements Stage {
         dropUnlisted(running.settings(), running.registry());
     }
 
-    /** These are told from now on. */
+    /** Sets the receivers that are notified from now on. */
     public synchronized void follow(List<Receiver> receivers) {
         Map<String, ReceiverWorker> next = new LinkedHashMap<>();
-        receivers.forEach(receiver -> next.put(receiver.name(), bell(receiver)));
-        Map<String, ReceiverWorker> before = bells;
-        bells = next;
-        before.forEach((name, bell) -> {
+        receivers.forEach(receiver -> next.put(receiver.name(), workerFor(receiver)));
+        Map<String, ReceiverWorker> before = receiverWorkers;
+        receiverWorkers = next;
+        before.forEach((name, worker) -> {
             if (!next.containsKey(name)) {
-                bell.close();
+                worker.close();
                 counts.end(name);
             }
         });
     }
 
-    private ReceiverWorker bell(Receiver receiver) {
-        ReceiverWorker known = bells.get(receiver.name());
+    private ReceiverWorker workerFor(Receiver receiver) {
+        ReceiverWorker known = receiverWorkers.get(receiver.name());
         if (known == null) {
             counts.begin(receiver.name());
-            return new ReceiverWorker(receiver, node, courier, clock, events, counts);
+            return new ReceiverWorker(receiver, node, sender, clock, events, counts);
         }
         if (!known.receiver().equals(receiver)) {
             known.change(receiver);
@@ -73,10 +73,10 @@ public final class Notifications implements Stage {
         return known;
     }
 
-    /** These run from now on: what they do not list has no troubles. */
+    /** Ends the open problems of everything that the new settings and registry no longer list. */
     public void dropUnlisted(NodeSettings settings, Registry registry) {
         Set<ProblemTracker.Listed> listed = listed(settings, registry);
-        bells.values().forEach(bell -> bell.dropUnlisted(listed::contains));
+        receiverWorkers.values().forEach(worker -> worker.dropUnlisted(listed::contains));
     }
 
     private static Set<ProblemTracker.Listed> listed(NodeSettings settings, Registry registry) {
@@ -98,10 +98,10 @@ public final class Notifications implements Stage {
         return new ProblemTracker.Listed(Optional.empty(), Optional.of(what));
     }
 
-    /** Ends all threads; a message on its way may be lost. */
+    /** Stops all receivers' threads. A message that is being sent may be lost. */
     @Override
     public void close() {
         unfollow.run();
-        bells.values().forEach(ReceiverWorker::close);
+        receiverWorkers.values().forEach(ReceiverWorker::close);
     }
 }

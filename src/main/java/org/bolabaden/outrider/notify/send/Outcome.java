@@ -3,22 +3,25 @@ package org.bolabaden.outrider.notify.send;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How one attempt to tell somebody ended. */
+/** The result of one attempt to deliver a message. */
 public sealed interface Outcome {
     /** One line for people, without secrets. */
     String words();
 
-    /** It was taken. */
+    /** The receiver accepted the message. */
     record Delivered(String words) implements Outcome {}
 
-    /** The receiver passed it on to some of its targets, which would get it once more with each retry. */
+    /**
+     * The receiver passed the message to only some of its targets. It is not retried, because those targets would get
+     * it again.
+     */
     record PartlyDelivered(String words) implements Outcome {}
 
     /**
-     * It was not.
+     * The message was not delivered.
      *
-     * @param retryAfter how long the receiver wants to be left alone; empty: he did not say
-     * @param limited whether he takes no more for now, which is no fault
+     * @param retryAfter how long the receiver asks Outrider to wait; empty if it did not say
+     * @param limited whether the receiver is only rate-limiting, which is not a fault
      */
     record Failed(String words, Optional<Duration> retryAfter, boolean limited) implements Outcome {
         static Failed because(String words) {

@@ -21,27 +21,27 @@ import org.bolabaden.outrider.registry.Receiver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One receiver's thread. Events come in from a bounded queue, what there is to tell is kept by a {@link ProblemTracker}, and while a
- * delivery waits or is retried nothing else is held up: the next attempt tells how things are by then.
+ * The thread of one receiver. Events arrive through a bounded queue, and a {@link ProblemTracker} keeps what is to be
+ * sent. A slow or retried delivery holds up nothing else, and the next attempt reports the state by then.
  */
 final class ReceiverWorker implements AutoCloseable {
-    // A mass failure of 1,000 backends is 1,000 events at once, and more while a delivery of 30 s is under way.
+    // The queue must hold a mass failure of 1,000 backends, plus the events that arrive during a delivery of 30 s.
     private static final int QUEUE = 4_096;
     private static final Duration LONGEST_SLEEP = Duration.ofMinutes(1);
     private static final Duration LONGEST_TURN = Duration.ofMinutes(5);
 
-    private final MessageSender courier;
+    private final MessageSender sender;
     private final InstantSource clock;
     private final EventSink events;
     private final DeliveryCounts counts;
-    private final ProblemTracker digest;
+    private final ProblemTracker tracker;
     private final BlockingQueue<RecordedEvent> queue = new ArrayBlockingQueue<>(QUEUE);
     private final AtomicLong overflowed = new AtomicLong();
     private final AtomicReference<@Nullable Predicate<ProblemTracker.Listed>> listed = new AtomicReference<>();
     private final Worker worker;
     private final Trouble outage;
     private volatile Receiver receiver;
-    // Of the thread.
+    // This field and the following ones are used only by the worker's thread.
     private Receiver followed;
     private int failures;
     private Optional<Delivery> undelivered = Optional.empty();
@@ -52,18 +52,18 @@ final class ReceiverWorker implements AutoCloseable {
     ReceiverWorker(
             Receiver receiver,
             String node,
-            MessageSender courier,
+            MessageSender sender,
             InstantSource clock,
             EventSink events,
             DeliveryCounts counts) {
         this.receiver = receiver;
         this.followed = receiver;
-        this.courier = courier;
+        this.sender = sender;
         this.clock = clock;
         this.events = events;
         this.counts = counts;
         this.outage = new Trouble(events);
-        this.digest = new ProblemTracker(node, ReceiverRules.of(receiver), clock.instant());
+        this.tracker = new ProblemTracker(node, ReceiverRules.of(receiver), clock.instant());
         this.worker = new Worker(
                 "notify-" + receiver.name(), LONGEST_TURN, LONGEST_SLEEP, Duration.ZERO, this::turn, this::failed);
         worker.start();
@@ -77,7 +77,7 @@ final class ReceiverWorker implements AutoCloseable {
         return receiver;
     }
 
-    /** Something happened; returns at once. */
+    /** Queues an event for the receiver, without blocking. */
     void heard(RecordedEvent event) {
         if (ReceiverRules.of(receiver).concerns(event.event())) {
             if (!queue.offer(event)) {
@@ -87,23 +87,23 @@ final class ReceiverWorker implements AutoCloseable {
         }
     }
 
-    /** From now on he is told otherwise or elsewhere, and at once; what he was told stays known. */
+    /** Applies changed settings of the receiver at once. What it has been told is still remembered. */
     void change(Receiver changed) {
         receiver = changed;
         worker.wake();
     }
 
-    /** Services or backends may have gone. */
+    /** Ends the problems of services and backends that are no longer configured. */
     void dropUnlisted(Predicate<ProblemTracker.Listed> now) {
         listed.set(now);
         worker.wake();
     }
 
     private Duration turn() throws InterruptedException {
-        takeNews();
+        applyUpdates();
         Instant now = clock.instant();
         if (due(now).filter(at -> !at.isAfter(now)).isPresent()) {
-            tell(now);
+            send(now);
         }
         Instant after = clock.instant();
         return due(after)
@@ -113,48 +113,48 @@ final class ReceiverWorker implements AutoCloseable {
     }
 
     private Optional<Instant> due(Instant now) {
-        // A clock that was put back makes no pause longer.
+        // If the clock was put back, the pause before a retry ends instead of growing.
         Instant next = now.isBefore(failedAt) ? now : notBefore;
-        return digest.due(now).map(at -> at.isBefore(next) ? next : at);
+        return tracker.due(now).map(at -> at.isBefore(next) ? next : at);
     }
 
-    /** What happened, and what was set from outside, since the last turn. */
-    private void takeNews() {
+    /** Applies the events and the configuration changes that have arrived since the last turn. */
+    private void applyUpdates() {
         for (RecordedEvent next = queue.poll(); next != null; next = queue.poll()) {
-            digest.heard(next.event(), next.at());
+            tracker.heard(next.event(), next.at());
         }
         long lost = overflowed.getAndSet(0);
         if (lost > 0) {
             counts.dropped(receiver.name(), lost);
-            digest.missed(lost, clock.instant());
+            tracker.missed(lost, clock.instant());
         }
         Receiver wanted = receiver;
         if (!wanted.equals(followed)) {
             followed = wanted;
-            digest.follow(ReceiverRules.of(wanted));
+            tracker.follow(ReceiverRules.of(wanted));
             notBefore = Instant.EPOCH;
             failures = 0;
         }
         Predicate<ProblemTracker.Listed> now = listed.getAndSet(null);
         if (now != null) {
-            digest.retain(now, clock.instant());
+            tracker.retain(now, clock.instant());
         }
     }
 
-    private void tell(Instant now) throws InterruptedException {
-        Message message = digest.message(now);
+    private void send(Instant now) throws InterruptedException {
+        Message message = tracker.message(now);
         if (message.items().isEmpty() && message.missed() == 0) {
             return;
         }
         Delivery delivery = undelivered.map(last -> last.retry(message)).orElseGet(() -> Delivery.first(message));
-        switch (courier.deliver(delivery, receiver)) {
+        switch (sender.deliver(delivery, receiver)) {
             case Outcome.Delivered taken -> {
-                told(message);
+                markDelivered(message);
                 counts.delivered(receiver.name());
                 recovered();
             }
             case Outcome.PartlyDelivered partly -> {
-                told(message);
+                markDelivered(message);
                 counts.failed(receiver.name());
                 failing(partly.words() + "; the message is not sent again", now);
             }
@@ -171,8 +171,8 @@ final class ReceiverWorker implements AutoCloseable {
         }
     }
 
-    private void told(Message message) {
-        digest.told(message);
+    private void markDelivered(Message message) {
+        tracker.told(message);
         undelivered = Optional.empty();
         failures = 0;
     }
@@ -192,7 +192,7 @@ final class ReceiverWorker implements AutoCloseable {
                 .took(Duration.between(failingSince, clock.instant())));
     }
 
-    /** Ends the thread; what was not told is not told any more. */
+    /** Stops the thread. Messages that have not been sent are dropped. */
     @Override
     public void close() {
         worker.close();

@@ -2,7 +2,10 @@ package org.bolabaden.outrider.notify.send;
 
 import java.time.Duration;
 
-/** How long a receiver that failed is left alone: a second, doubled with each failure in a row, five minutes at most. */
+/**
+ * The pause before a failed delivery is retried: one second, doubled with each failure in a row, and at most five
+ * minutes.
+ */
 final class Retries {
     private static final Duration FIRST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofMinutes(5);
@@ -10,7 +13,10 @@ final class Retries {
 
     private Retries() {}
 
-    /** After so many failures in a row (1 or more); what the receiver asked for counts when it is longer. */
+    /**
+     * Returns the pause after a number of failures in a row (1 or more). A longer pause that the receiver asked for
+     * takes precedence.
+     */
     static Duration after(int failures, Outcome.Failed last) {
         Duration own = FIRST.multipliedBy(1L << Math.min(failures - 1, DOUBLINGS_TO_LONGEST));
         Duration bounded = own.compareTo(LONGEST) > 0 ? LONGEST : own;

@@ -17,9 +17,9 @@ final class SecretFiles {
     private final Set<String> read = new HashSet<>();
 
     /**
-     * The first line of a file.
+     * Reads a secret from the first line of a file.
      *
-     * @throws IOException in words that name the file and not its content
+     * @throws IOException with a message that names the file but not its content
      */
     String secret(Path file) throws IOException {
         String line = SecretFile.line(file, LONGEST).strip();
@@ -31,9 +31,9 @@ final class SecretFiles {
     }
 
     /**
-     * Where to post to.
+     * Returns the URL to post to.
      *
-     * @throws IOException when it is in a file that cannot be read, or is no URL
+     * @throws IOException when its file cannot be read or holds no URL
      */
     URI url(Address address) throws IOException {
         return switch (address) {
@@ -51,7 +51,7 @@ final class SecretFiles {
             }
             return url;
         } catch (IllegalArgumentException noUrl) {
-            // Its message would repeat the line.
+            // The cause is dropped, because its message would quote the secret URL.
             throw new IOException(fault);
         }
     }

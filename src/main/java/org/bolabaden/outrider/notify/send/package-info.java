@@ -1,6 +1,6 @@
 /**
- * Brings messages to their receivers: one thread each, behind a bounded queue and a deadline, so that a receiver that fails
- * or hangs holds up nobody.
+ * Delivers messages to their receivers. Each receiver has its own thread, a bounded queue and a deadline, so that one
+ * which fails or hangs delays no other.
  */
 @NullMarked
 package org.bolabaden.outrider.notify.send;

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.secret.Writers;
 
 /**
- * What is open to people who may have no business there: each line says which setting, what it lets whom do, and what to do
- * about it. Pure but for what it is told of the machine's files.
+ * Warns of settings and files that give access to too many people. Each warning names the setting, who can do what, and
+ * the remedy. This class does no I/O; the caller supplies the facts about files.
  */
 public final class AccessAdvice {
     private final NodeSettings settings;
@@ -30,15 +30,18 @@ public final class AccessAdvice {
         this.settings = settings;
     }
 
-    /** What the files say by themselves: who reaches this node's interface, and what comes from elsewhere. */
+    /**
+     * Returns the warnings that follow from the configuration alone: who can reach this node's API, and what a
+     * distributed registry may do.
+     */
     public static List<String> of(NodeSettings settings, Registry registry, DistributionSettings distribution) {
         AccessAdvice advice = new AccessAdvice(settings);
-        advice.lookAtInterface();
-        advice.lookAtPeers(registry);
-        advice.lookAtForwardedHeaders();
+        advice.checkApi();
+        advice.checkPeers(registry);
+        advice.checkForwardedHeaders();
         if (distribution.method() != DistributionSettings.Method.NONE
                 && settings.registryMay().isEmpty()) {
-            advice.say(
+            advice.warn(
                     "registry_may",
                     "is not set, so that whoever may change the registry where it comes from (distribution.yaml, method: "
                             + distribution.method().key()
@@ -47,7 +50,7 @@ public final class AccessAdvice {
         }
         if (distribution.method() == DistributionSettings.Method.PEERS
                 && settings.peers().tokenFile().isEmpty()) {
-            advice.say(
+            advice.warn(
                     "peers.token_file",
                     "is not set, so the registry does not travel (distribution.yaml, method: peers); expected a file with the"
                             + " same token on all nodes: openssl rand -hex 32");
@@ -55,40 +58,40 @@ public final class AccessAdvice {
         return advice.lines;
     }
 
-    private void lookAtInterface() {
+    private void checkApi() {
         NodeSettings.Api api = settings.api();
         if (api.tokenFile().isPresent()) {
             return;
         }
         if (!api.hosts().isEmpty()) {
-            say(
+            warn(
                     "api.token_file",
                     "is not set, and api.hosts has names for a reverse proxy, so that a token is all that could tell an operator"
                             + " who comes by it from a visitor; expected a file with a token");
         } else if (isReachedByOthers()) {
-            say(
+            warn(
                     "api.token_file",
                     "is not set, so that every user of this machine may drain and reload at " + api.listen()
                             + "; expected a file with a token");
         }
     }
 
-    private void lookAtPeers(Registry registry) {
+    private void checkPeers(Registry registry) {
         NodeSettings.Peers peers = settings.peers();
-        boolean vouched = peers.tokenFile().isPresent()
+        boolean authenticated = peers.tokenFile().isPresent()
                 || settings.api().tls().flatMap(NodeSettings.ApiTls::clientCa).isPresent();
         boolean alone = peers.list().isEmpty()
                 && registry.nodes().keySet().stream().allMatch(node -> registry.isSelf(node, settings.node()));
-        if (vouched || peers.store().isPresent()) {
+        if (authenticated || peers.store().isPresent()) {
             return;
         }
         if (settings.api().readTokenFile().isPresent()) {
-            say(
+            warn(
                     "peers.token_file",
                     "is not set, so that what peers are told (/api/v1/local) is read without the token of api.read_token_file;"
                             + " expected a file with a token that is the same on all nodes");
         } else if (!alone && isReachedByOthers()) {
-            say(
+            warn(
                     "peers.token_file",
                     "is not set, so that any program that answers at another node's address can drain backends here"
                             + (settings.discovery().isPresent()
@@ -98,11 +101,11 @@ public final class AccessAdvice {
         }
     }
 
-    private void lookAtForwardedHeaders() {
+    private void checkForwardedHeaders() {
         if (settings.haproxy().trustedProxies().isEmpty()
                 && settings.templates().stream()
                         .anyMatch(template -> template.input().equals("builtin:haproxy-http"))) {
-            say(
+            warn(
                     "haproxy.trusted_proxies",
                     "is not set, so that any visitor can give applications a false address in X-Forwarded-For or X-Real-Ip,"
                             + " and pass their address lists; expected the addresses of the proxies in front of HAProxy, or []");
@@ -115,10 +118,10 @@ public final class AccessAdvice {
     }
 
     /**
-     * What can be exchanged by others, each place once.
+     * Warns of files and directories that other users can replace, once for each path.
      *
-     * @param files that Outrider goes by, besides those that the settings name
-     * @param writers of a path; empty: who should be
+     * @param files the configuration files that Outrider reads, in addition to those that the settings name
+     * @param writers returns who can write a path, or empty if only trusted users can
      */
     public static List<String> ofFiles(
             NodeSettings settings,
@@ -126,10 +129,10 @@ public final class AccessAdvice {
             Collection<Path> files,
             Function<Path, Optional<Writers>> writers) {
         AccessAdvice advice = new AccessAdvice(settings);
-        Set<Path> told = new HashSet<>();
+        Set<Path> reported = new HashSet<>();
         Look look = (setting, path, consequence) -> writers.apply(path)
-                .filter(open -> told.add(open.at()))
-                .ifPresent(open -> advice.say(
+                .filter(open -> reported.add(open.at()))
+                .ifPresent(open -> advice.warn(
                         setting,
                         open.at() + " can be written by " + open.who() + ", which is enough to " + consequence
                                 + "; expected " + open.remedy()));
@@ -139,7 +142,8 @@ public final class AccessAdvice {
                 .filter(Predicate.not(input -> input.startsWith(TemplateSchema.BUILTIN)))
                 .forEach(input -> look.at("templates", Path.of(input), "write the proxies' configuration"));
         for (Map.Entry<String, Path> secret : SecretPaths.of(settings, registry).entrySet()) {
-            // A secret that others may write themselves is refused, and told elsewhere.
+            // Only the directory is checked here. A secret file that others can write is refused and reported
+            // elsewhere.
             Path directory = secret.getValue().toAbsolutePath().resolveSibling("");
             look.at(secret.getKey(), directory, "exchange the secret");
         }
@@ -152,36 +156,36 @@ public final class AccessAdvice {
         return advice.lines;
     }
 
-    /** Looks at who may write a path. */
+    /** Checks who can write a path, and adds a warning with the given consequence. */
     @FunctionalInterface
     private interface Look {
         void at(String setting, Path path, String consequence);
     }
 
     /**
-     * HAProxy's sockets that anybody may speak to.
+     * Warns of HAProxy sockets that any user can connect to.
      *
-     * @param isForEverybody whether the UNIX socket there is
+     * @param isForEverybody tests whether the UNIX socket at a path is open to all users
      */
     public static List<String> ofSockets(NodeSettings settings, Predicate<Path> isForEverybody) {
         AccessAdvice advice = new AccessAdvice(settings);
         NodeSettings.Haproxy haproxy = settings.haproxy();
-        haproxy.socket().ifPresent(socket -> advice.look("haproxy.socket", socket, isForEverybody));
-        haproxy.masterSocket().ifPresent(socket -> advice.look("haproxy.master_socket", socket, isForEverybody));
+        haproxy.socket().ifPresent(socket -> advice.checkSocket("haproxy.socket", socket, isForEverybody));
+        haproxy.masterSocket().ifPresent(socket -> advice.checkSocket("haproxy.master_socket", socket, isForEverybody));
         return advice.lines;
     }
 
-    private void look(String setting, String socket, Predicate<Path> isForEverybody) {
+    private void checkSocket(String setting, String socket, Predicate<Path> isForEverybody) {
         boolean path = HaproxySchema.isPath(socket);
         if (!path || isForEverybody.test(Path.of(socket))) {
-            say(
+            warn(
                     setting,
                     socket + " is open to everybody " + (path ? "on this machine" : "who reaches it")
                             + ", which is enough to take every service down; expected a UNIX socket with 'mode 660'");
         }
     }
 
-    private void say(String setting, String what) {
+    private void warn(String setting, String what) {
         lines.add(setting + ": " + what);
     }
 }

@@ -21,7 +21,7 @@ import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Schema;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Describes the keys of a service that say who gets in, and with how much. */
+/** Describes the keys of a service that set its access rules and limits. */
 final class AccessSchema {
     static final Schema<String> ADDRESS = ScalarSchema.text(
                     "an address or a network",
@@ -76,9 +76,9 @@ final class AccessSchema {
     private AccessSchema() {}
 
     /**
-     * What is written.
+     * Builds the access rules from a service's keys.
      *
-     * @param lookup knows the addresses of nodes, whose names the proxies may not
+     * @param lookup replaces node names, which the proxies may be unable to resolve, with their addresses
      */
     static Site.Access of(Values keys, NodeLookup lookup) {
         return new Site.Access(

@@ -55,7 +55,7 @@ final class BackendSchema {
 
     private BackendSchema() {}
 
-    /** A backend's address and weight. */
+    /** A backend's address and weight as they are written, before its node is resolved. */
     record RawBackend(Endpoint endpoint, Weight weight, Optional<URI> url) {}
 
     private static Optional<RawBackend> word(String text) {
@@ -68,7 +68,10 @@ final class BackendSchema {
                         .map(at -> new RawBackend(at, Weight.DEFAULT, Optional.empty())));
     }
 
-    /** {@code host: node1:8080} without a port beside it is host and port, as HAProxy and Compose write them. */
+    /**
+     * Splits {@code host: node1:8080} into host and port if there is no {@code port} key, since HAProxy and Compose
+     * write addresses that way.
+     */
     private static Yaml.Mapping split(Yaml.Mapping written) {
         Optional<Yaml.Entry> host = written.find(HOST.name());
         if (written.find(PORT.name()).isPresent()
@@ -95,7 +98,7 @@ final class BackendSchema {
                 new Yaml.Scalar(place, value, Yaml.Scalar.Type.ANY));
     }
 
-    /** A URL that names a server and nothing on it. */
+    /** Returns the schema of a URL that has only a scheme, a host and optionally a port. */
     static ScalarSchema<URI> urlOf(String noun) {
         return ScalarSchema.text(
                 "a URL of " + noun,

@@ -6,7 +6,7 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.PeerList;
 import org.bolabaden.outrider.registry.Registry;
 
-/** What keeps {@code certificates:} from working, though the files are right by themselves. Pure. */
+/** Warns of settings that are valid but keep {@code certificates:} from working. */
 final class CertificateAdvice {
     private CertificateAdvice() {}
 

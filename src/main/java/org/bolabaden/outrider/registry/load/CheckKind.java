@@ -6,27 +6,27 @@ import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.Problems;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** What one kind of check has of its own, and how the check is made of it. */
+/** One kind of check: the keys that are specific to it, and how a check is built from them. */
 interface CheckKind {
-    /** The word in the file. */
+    /** Returns the kind's name, which is the value of {@code type} in services.yaml. */
     String word();
 
-    /** Its own keys; kinds may share some. */
+    /** Returns the keys that are specific to this kind. Several kinds may share a key. */
     List<Key<?>> keys();
 
-    /** Those of them without which there is no check: written, or inherited. */
+    /** Returns the keys that a check of this kind must have, either written or inherited. */
     default List<Key<?>> required() {
         return List.of();
     }
 
-    /** Whether the key is one of its own, and the value one that it can have there. */
+    /** Returns whether this kind has the key and allows the given value for it. */
     default boolean takes(Key<?> key, Object value) {
         return keys().contains(key);
     }
 
-    /** Tells of values that fit the kind one by one but not together; levels are laid over each other by then. */
+    /** Reports values that are valid individually but not together. Inherited values have already been merged in. */
     default void verify(Values own, Problems problems) {}
 
-    /** The check that runs, with the last defaults filled in. */
+    /** Builds the check, and fills in the remaining defaults. */
     Check build(Check.Common common, Values own);
 }

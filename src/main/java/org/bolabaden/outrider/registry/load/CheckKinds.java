@@ -5,12 +5,12 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.yaml.Key;
 
-/** The kinds of check there are: a new one is a line here. */
+/** The list of all kinds of check. A new kind needs one more line here. */
 final class CheckKinds {
     static final CheckKind HTTP = new HttpCheckSchema();
     static final CheckKind TCP = new TcpCheckSchema();
 
-    /** All of them, in the order of the reference. */
+    /** All kinds of check, in the order of the configuration reference. */
     static final List<CheckKind> ALL = List.of(
             HTTP,
             TCP,
@@ -20,7 +20,7 @@ final class CheckKinds {
             new GrpcCheckSchema(),
             new DnsCheckSchema());
 
-    /** The keys that not every kind has, each once. */
+    /** The keys that are specific to some kinds of check, without duplicates. */
     static final List<Key<?>> KEYS = ALL.stream()
             .<Key<?>>flatMap(kind -> kind.keys().stream())
             .distinct()
@@ -28,7 +28,7 @@ final class CheckKinds {
 
     private CheckKinds() {}
 
-    /** The kind that a section has when nothing is written. */
+    /** Returns the default kind of check for a section. */
     static CheckKind of(Section section) {
         return switch (section) {
             case HTTP -> HTTP;
@@ -36,7 +36,7 @@ final class CheckKinds {
         };
     }
 
-    /** Those that can have the value under the key, in words: {@code http or grpc}. */
+    /** Returns the kinds of check that accept the value for the key, as text such as {@code http or grpc}. */
     static String taking(Key<?> key, Object value) {
         return ALL.stream()
                 .filter(kind -> kind.takes(key, value))

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Schema;
 
-/** Describes {@code check:}: what every kind has, and then each kind's own. */
+/** Describes {@code check:}, with the keys that all kinds of check share and those of each kind. */
 final class CheckSchema {
     static final ScalarSchema<Duration> INTERVAL_FORM = Scalars.duration("50ms", "1d");
     static final ScalarSchema<Duration> TIMEOUT_FORM = Scalars.duration("1ms", "1m");
@@ -34,7 +34,7 @@ final class CheckSchema {
             "address", LimitedSchema.host(Scalars.HOST), "The host to check, if not the one that gets the traffic.");
     static final Key<Integer> PORT =
             Key.optional("port", Scalars.PORT, "The port to check, if not the one that gets the traffic.");
-    /** The keys that every kind has. */
+    /** The keys that every kind of check has. */
     static final List<Key<?>> COMMON = List.of(ADDRESS, PORT, INTERVAL, TIMEOUT);
 
     private static final Schema<List<RawCheck>> PARTS = new ListSchema<>(

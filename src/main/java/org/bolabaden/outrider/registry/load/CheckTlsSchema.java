@@ -10,7 +10,7 @@ import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.registry.yaml.Schema;
 
-/** Describes {@code tls:} of a check: a switch, or how. */
+/** Describes {@code tls:} of a check, which is either true or false, or a mapping of settings. */
 final class CheckTlsSchema {
     private static final Key<Path> CA =
             FilePaths.limited("ca", "PEM file with the authorities to trust. Default: as for the traffic.");
@@ -33,7 +33,10 @@ final class CheckTlsSchema {
 
     private CheckTlsSchema() {}
 
-    /** A certificate and its private key, which may be in the same file; tells of a key without its certificate. */
+    /**
+     * Reads a certificate and its private key, which may be in the same file. A key without a certificate is reported
+     * as a mistake.
+     */
     static Optional<CheckTls.Credentials> credentials(Fields fields, Key<Path> certificate, Key<Path> key) {
         if (fields.has(key) && !fields.has(certificate)) {
             fields.error("'" + certificate.name() + "' is missing, expected the one of the key");

@@ -31,8 +31,8 @@ import org.bolabaden.outrider.registry.yaml.Yaml;
 import org.bolabaden.outrider.registry.yaml.YamlReader;
 
 /**
- * The directory with the files that a user writes. Each call reads the files anew and keeps nothing but their paths;
- * all mistakes of all files are told at once. It may be used by several threads.
+ * The directory with the user's configuration files. Each call reads the files again and keeps only their paths. All
+ * mistakes of all files are reported at once. The class is thread-safe.
  */
 public final class ConfigurationDirectory {
     private final Path directory;
@@ -41,10 +41,10 @@ public final class ConfigurationDirectory {
     private volatile Set<Path> registryPaths = Set.of();
 
     /**
-     * Names a directory; nothing is read yet.
+     * Creates the object without reading any file.
      *
      * @param directory as the user gave it: paths in errors begin with it
-     * @param environment the process's variables; those named {@code OUTRIDER_…} are laid over watcher.yaml
+     * @param environment the process's variables; those named {@code OUTRIDER_…} override watcher.yaml
      */
     public ConfigurationDirectory(Path directory, Map<String, String> environment) {
         this(directory, environment, true);
@@ -57,10 +57,10 @@ public final class ConfigurationDirectory {
     }
 
     /**
-     * The directory of a registry file that is looked at by itself, whatever brings the registry otherwise.
+     * Returns a directory for checking a single registry file, which ignores distribution.yaml.
      *
-     * @param file the registry, instead of the one that watcher.yaml names
-     * @param environment as for the constructor
+     * @param file the registry file to use instead of the one that watcher.yaml names
+     * @param environment the process's variables, as for the constructor
      */
     public static ConfigurationDirectory ofFile(Path file, Map<String, String> environment) {
         Map<String, String> with = new HashMap<>(environment);
@@ -84,7 +84,7 @@ public final class ConfigurationDirectory {
     /**
      * Reads the registry with everything that it includes.
      *
-     * @param settings name the file, this node and the last defaults of checks
+     * @param settings supply the file's path, this node's name and the fallback defaults of checks
      * @throws ConfigurationException with every mistake of all its files
      */
     public Registry registry(NodeSettings settings) throws ConfigurationException {
@@ -92,7 +92,7 @@ public final class ConfigurationDirectory {
     }
 
     /**
-     * The same, with the bytes that were read.
+     * Reads the registry, and returns it together with the bytes of its files.
      *
      * @throws ConfigurationException with every mistake of all its files
      */
@@ -104,8 +104,8 @@ public final class ConfigurationDirectory {
     }
 
     /**
-     * Reads a registry from a copy of its files that lies elsewhere. It is the registry that the originals made: of the
-     * same version, and with the paths in it relative to this directory.
+     * Reads a registry from a copy of its files in another directory. The result equals the original registry: it has
+     * the same version, and its paths are relative to this directory.
      *
      * @param source the copy of the first file
      * @throws ConfigurationException with every mistake of all its files
@@ -120,7 +120,8 @@ public final class ConfigurationDirectory {
     }
 
     /**
-     * Whether a copy that lies elsewhere loads as the registry of that version, with those files and no others.
+     * Returns whether a copy in another directory loads as the registry of the given version, with exactly the given
+     * files.
      *
      * @throws ConfigurationException with every mistake of all its files
      */
@@ -134,7 +135,7 @@ public final class ConfigurationDirectory {
                 && loaded.registry().version().equals(version);
     }
 
-    /** Which directory this is, whatever the working directory of the process. */
+    /** Returns the directory's absolute path, which does not depend on the working directory. */
     public String location() {
         return directory.toAbsolutePath().normalize().toString();
     }
@@ -157,9 +158,9 @@ public final class ConfigurationDirectory {
     }
 
     /**
-     * The same.
+     * Returns every mistake of every file, and passes on the registry if there is no mistake.
      *
-     * @param found is given the registry, if there is one and all is well
+     * @param found receives the registry, if there is one and it is valid
      */
     public List<ConfigurationError> lint(Consumer<Registry> found) {
         Problems problems = new Problems();
@@ -174,7 +175,10 @@ public final class ConfigurationDirectory {
         return problems.sorted();
     }
 
-    /** What Syncthing set aside where the last load looked, because two nodes changed the same file. */
+    /**
+     * Returns Syncthing's conflict copies in the directories of the last load. Syncthing makes one when two nodes
+     * change the same file.
+     */
     public Set<Path> conflicts() {
         Set<Path> found = new TreeSet<>();
         registryPaths.stream()
@@ -190,13 +194,13 @@ public final class ConfigurationDirectory {
                     .filter(file -> SyncTempFiles.isConflict(file.getFileName().toString()))
                     .forEach(found::add);
         } catch (IOException gone) {
-            // A directory that cannot be listed is told about by the load.
+            // The load itself reports a directory that cannot be listed.
         }
     }
 
     /**
-     * What the last load read or looked for, whether it succeeded or not: files (also missing ones), and directories
-     * in which a new file could match an include. A change of any of them calls for a new load.
+     * Returns the paths that the last load read or looked for, whether it succeeded or not: files (also missing ones),
+     * and directories in which a new file could match an include. A change of any of them calls for a new load.
      */
     public Set<Path> watched() {
         Set<Path> all = new TreeSet<>(registryPaths);
@@ -233,7 +237,10 @@ public final class ConfigurationDirectory {
         return new FileContext(directory, KnownKeys::has, Optional.empty());
     }
 
-    /** All commented out means the defaults; with nothing in it at all, it was emptied by a full disk or a broken copy. */
+    /**
+     * Reads watcher.yaml. A file with only comments means the defaults. A completely empty file is a mistake, because a
+     * full disk or a broken copy leaves one.
+     */
     private static Optional<Yaml> settings(SourceFile file, Yaml nothing, Problems problems) {
         if (YamlReader.isEmpty(file)) {
             problems.add(
@@ -244,7 +251,7 @@ public final class ConfigurationDirectory {
         return YamlReader.isBlank(file) ? Optional.of(nothing) : read(file, WatcherSchema.FORM, problems);
     }
 
-    /** The file, if it is one of its kind at all. */
+    /** Parses the file. If none of its keys belongs to the schema, it is reported as the wrong kind of file. */
     private static Optional<Yaml> read(SourceFile file, MappingSchema<?> form, Problems problems) {
         Optional<Yaml> tree = new YamlReader(problems, KnownKeys::has).read(file);
         if (tree.filter(read -> ForeignFile.is(read, form)).isEmpty()) {

@@ -16,7 +16,7 @@ final class ContentHash {
     static String of(SortedMap<String, byte[]> contents) {
         MessageDigest digest = Sha256.digest();
         contents.forEach((name, bytes) -> {
-            // The lengths keep apart what would run together otherwise.
+            // The lengths are hashed too, so that the boundaries between names and contents are unambiguous.
             byte[] nameBytes = name.getBytes(StandardCharsets.UTF_8);
             digest.update(ByteBuffer.allocate(8)
                     .putInt(nameBytes.length)

@@ -17,7 +17,7 @@ import org.bolabaden.outrider.registry.yaml.NearestName;
 import org.bolabaden.outrider.registry.yaml.Problems;
 import org.bolabaden.outrider.registry.yaml.UniqueNames;
 
-/** Tells what is wrong with {@code depends_on}: unknown names, a service that depends on itself, cycles. */
+/** Reports mistakes in {@code depends_on}: unknown names, a service that depends on itself, cycles. */
 final class DependencyCheck {
     private final Map<ServiceName, List<Located<ServiceName>>> parents = new LinkedHashMap<>();
     private final Problems problems;
@@ -54,7 +54,10 @@ final class DependencyCheck {
         }
     }
 
-    /** Depth first, without recursion: a chain may be as long as the registry. Each way back is told once. */
+    /**
+     * Searches for cycles depth first, without recursion, because a chain may be as long as the registry. Each
+     * dependency that closes a cycle is reported once.
+     */
     private void checkCycles() {
         Set<ServiceName> done = new HashSet<>();
         for (ServiceName root : parents.keySet()) {

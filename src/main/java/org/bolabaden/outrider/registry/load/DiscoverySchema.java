@@ -12,7 +12,7 @@ import org.bolabaden.outrider.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Schema;
 
-/** Describes {@code discovery:}, of a node and of the registry. */
+/** Describes {@code discovery:} in watcher.yaml and in services.yaml. */
 final class DiscoverySchema {
     private static final Key<URI> TRAEFIK = Key.optional(
             "traefik",
@@ -42,7 +42,7 @@ final class DiscoverySchema {
             "Where HAProxy listens for this node's Traefik, to pass requests on with the visitor's address. A Traefik in a"
                     + " bridge network needs an address of the host here. Default: 127.0.0.1:9444.");
 
-    /** In watcher.yaml. */
+    /** The schema of {@code discovery:} in watcher.yaml. */
     static final Schema<DiscoverySettings> OF_NODE = MappingSchema.of(
             "a mapping such as {traefik: \"http://127.0.0.1:8080\"}, or {}",
             List.of(TRAEFIK, EDGE, CA_FILE, DOCKER, HOP_BIND),
@@ -79,7 +79,7 @@ final class DiscoverySchema {
         static final Written NOTHING = new Written(List.of(), List.of());
     }
 
-    /** In services.yaml. */
+    /** The schema of {@code discovery:} in services.yaml. */
     static final Schema<Written> OF_REGISTRY = MappingSchema.of(
             "a mapping such as {names: [\"!dozzle.example.org\"]}",
             List.of(NAMES, HARMLESS),

@@ -20,7 +20,8 @@ final class DistributionSchema {
                     + " writes it.");
     private static final Key<String> REPO = Key.optional(
             "repo",
-            // Not shown in errors: people put tokens into such URLs. A leading hyphen would be taken for an option.
+            // The value is not shown in errors, because users put tokens into such URLs. Git would take a leading
+            // hyphen for an option.
             Scalars.matching(
                     "a repository",
                     "a URL or path without spaces that does not begin with a hyphen",

@@ -8,11 +8,12 @@ import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.Problems;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Describes what a check of a DNS server has. */
+/** Describes the keys of a DNS check. */
 final class DnsCheckSchema implements CheckKind {
     private static final Key<String> QUERY = Key.optional(
             "query",
-            // As servers have them, which is more than host names: underscores, and the root.
+            // Accepts any name that a DNS server can have, which is more than host names: underscores and the root are
+            // allowed.
             Scalars.matching(
                     "a name to ask for",
                     "a name such as site.example.org",
@@ -30,7 +31,7 @@ final class DnsCheckSchema implements CheckKind {
     private static final Key<Check.Dns.Transport> TRANSPORT = Key.optional(
                     "transport", Scalars.word("a transport", Check.Dns.Transport.class), "Ask over UDP or TCP.")
             .byDefault(Check.Dns.Transport.UDP, "udp");
-    // Stands for one that was told to be missing, in a registry that never takes effect.
+    // A placeholder for a missing query. The mistake was reported, so this registry never takes effect.
     private static final String MISSING = ".";
 
     @Override

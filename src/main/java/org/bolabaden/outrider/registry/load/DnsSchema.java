@@ -172,7 +172,7 @@ final class DnsSchema {
         return new Withdrawal(own.onDrain(), own.edge(), fields.get(DEAD_PEERS));
     }
 
-    /** The names, which are distinct and in the zone. */
+    /** Returns the record names, and reports any that is repeated or lies outside the zone. */
     private static List<String> names(Fields fields) {
         Problems problems = fields.where().problems();
         Optional<String> zone = fields.get(ZONE);
@@ -238,7 +238,7 @@ final class DnsSchema {
                 .flatMap(server -> fields.get(ZONE).map(zone -> new Rfc2136(server, zone, fields.get(KEY_FILE))));
     }
 
-    /** What belongs to the other provider would be ignored in silence. */
+    /** Reports keys that belong to the other DNS provider, which would otherwise be ignored silently. */
     private static void refuseOfOthers(Fields fields) {
         String provider = fields.get(PROVIDER).orElse("");
         List<Key<?>> others =

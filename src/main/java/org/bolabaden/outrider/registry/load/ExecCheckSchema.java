@@ -6,13 +6,13 @@ import org.bolabaden.outrider.registry.yaml.CommandSchema;
 import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Describes what a check by a command has. */
+/** Describes the keys of a check that runs a command. */
 final class ExecCheckSchema implements CheckKind {
     private static final Key<List<String>> COMMAND = Key.optional(
             "command",
             LimitedSchema.command(CommandSchema.such("[\"/usr/lib/nagios/plugins/check_ntp\", \"-H\", \"node1\"]")),
             "The program and its arguments, run without a shell. Exit status 0 passes.");
-    // Stands for one that was told to be missing, in a registry that never takes effect.
+    // A placeholder for a missing command. The mistake was reported, so this registry never takes effect.
     private static final List<String> MISSING = List.of("false");
 
     @Override

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.registry.yaml.Yaml;
 
 /** Describes {@code expect:}, which is a mapping for checks over HTTP and a text for those over TCP. */
 final class ExpectSchema {
-    /** What bytes are when they are written as text. */
+    /** The description, for error messages, of bytes that are written as text. */
     static final String BYTES =
             "a text of 1 to " + EscapedBytes.MOST + " bytes, with \\r, \\n, \\t, \\\\ and \\xHH for what is not text";
 
@@ -52,10 +52,10 @@ final class ExpectSchema {
             "Headers that identify the service. If they differ, another program has the port: wrong_service.");
 
     /**
-     * What is expected. {@code 200} is a status over HTTP, and a text over TCP.
+     * The decoded value of {@code expect:}. {@code 200} is a status for an HTTP check, and a text for a TCP check.
      *
-     * @param http the keys of the mapping; empty: it is nothing that an answer over HTTP has
-     * @param tcp the text; empty: it is none
+     * @param http the keys of the mapping; empty if the value does not fit an HTTP check
+     * @param tcp the expected text; empty if the value does not fit a TCP check
      */
     record Expected(Optional<Values> http, Optional<TcpExpectation> tcp) implements Layered {
         @Override
@@ -83,7 +83,7 @@ final class ExpectSchema {
     private static final Schema<Expected> EITHER =
             new EitherSchema<>(IN_A_WORD, IN_FULL).then((written, where) -> Optional.of(withStatus(written)));
 
-    /** A mapping, a word, or for HTTP a list of status codes. */
+    /** Accepts a mapping, a single value, or for HTTP a list of status codes. */
     private static final Schema<Expected> ANY = new Schema<>() {
         @Override
         public Optional<Expected> decode(Yaml value, DecodeContext where) {
@@ -117,7 +117,7 @@ final class ExpectSchema {
         return new Expected(Optional.of(Values.of(STATUS, codes)), text);
     }
 
-    /** A word that is a status is one too. */
+    /** If the expected text also parses as status codes, adds those for an HTTP check. */
     private static Expected withStatus(Located<Expected> written) {
         if (written.value().tcp().orElse(null) instanceof TcpExpectation.Containing plain) {
             try {
@@ -133,9 +133,9 @@ final class ExpectSchema {
     }
 
     /**
-     * What an answer over HTTP must have.
+     * Returns what the response to an HTTP check must have.
      *
-     * @param usual the status codes that pass where none are written
+     * @param usual the status codes that pass if none are configured
      */
     static Check.Http.Expectation overHttp(Values check, StatusRanges usual) {
         Values expected = check.get(KEY).flatMap(Expected::http).orElse(Values.NONE);

@@ -7,11 +7,11 @@ import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Schema;
 
-/** How the path of a file is written. */
+/** The schemas of keys whose value is a file's path. */
 final class FilePaths {
     private static final int LONGEST = 4096;
 
-    /** Any path, as it stands in the file. */
+    /** Accepts any path, and leaves it as it is written. */
     static final ScalarSchema<Path> WRITTEN = ScalarSchema.text(
                     "a file's path",
                     "a path of 1 to " + LONGEST + " characters",
@@ -21,10 +21,10 @@ final class FilePaths {
                     schema -> schema.put("minLength", 1).put("maxLength", LONGEST))
             .hinting(CommonMistakes::path);
 
-    /** Any path; a relative one is relative to the configuration directory. */
+    /** Accepts any path, and resolves a relative one against the configuration directory. */
     static final Schema<Path> FORM = resolved(WRITTEN);
 
-    /** A path that stands unquoted in a proxy's configuration. */
+    /** Accepts only a path that can be written without quotes into a proxy's configuration. */
     static final Schema<Path> PLAIN_FORM = resolved(Scalars.matching(
                     "a path that a proxy's configuration can hold",
                     "letters, digits and any of / . _ - + @ : , =",
@@ -39,12 +39,14 @@ final class FilePaths {
         return written.then((file, where) -> Optional.of(where.file().resolve(file.value())));
     }
 
-    /** A key that names a file. */
+    /** Returns an optional key whose value is a file's path. */
     static Key<Path> key(String name, String documentation) {
         return Key.optional(name, FORM, documentation);
     }
 
-    /** The same in a registry, which may name only what this node allows. */
+    /**
+     * Returns an optional key for a file in the registry, which may name only files that {@code registry_may} allows.
+     */
     static Key<Path> limited(String name, String documentation) {
         return Key.optional(name, LimitedSchema.file(FORM), documentation);
     }

@@ -12,21 +12,22 @@ import org.bolabaden.outrider.files.DirectoryListing;
 import org.bolabaden.outrider.registry.yaml.SourceFile;
 
 /**
- * What tells one state of a path from another, without reading more than needed.
+ * A fingerprint of a file or directory, which shows changes without reading more than needed.
  *
  * @param state the identity, modification time and size of a file; the identity and names of a directory
- * @param recent a hash of the content of a file that was modified just before: two writes within one tick of the
- *     filesystem's clock (4 ms on ext4) may leave time and size equal; 0 for an older file
+ * @param recent a hash of the content of a file that was modified just before, because two writes within one tick of
+ *     the filesystem's clock (4 ms on ext4) may leave time and size equal; 0 for an older file
  */
 record FileStamp(List<Object> state, int recent) {
     private static final long RECENT_MILLIS = 2_000;
     static final FileStamp MISSING = new FileStamp(List.of("missing"), 0);
 
-    /** The present state; a path that cannot be looked at counts as missing. */
+    /** Returns the path's current fingerprint. A path that cannot be read counts as missing. */
     static FileStamp of(Path path) {
         try {
             BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
-            // The identity tells where links lead, in one call; the real path takes one for each of its parts.
+            // The file key shows where links lead in one system call. Resolving the real path takes a call for each
+            // component.
             Path real = attributes.fileKey() == null ? path.toRealPath() : path;
             return attributes.isDirectory() ? ofDirectory(real, attributes) : ofFile(real, attributes);
         } catch (IOException gone) {
@@ -34,7 +35,7 @@ record FileStamp(List<Object> state, int recent) {
         }
     }
 
-    /** Whether something changed from this state to the later one. */
+    /** Returns whether the path changed between this fingerprint and the later one. */
     boolean differs(FileStamp later) {
         return !state.equals(later.state) || (recent != 0 && later.recent != 0 && recent != later.recent);
     }

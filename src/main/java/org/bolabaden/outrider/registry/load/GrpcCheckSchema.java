@@ -5,7 +5,7 @@ import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Describes what a check over gRPC has. */
+/** Describes the keys of a gRPC check. */
 final class GrpcCheckSchema implements CheckKind {
     private static final Key<String> SERVICE = Key.optional(
             "grpc_service",

@@ -106,12 +106,15 @@ final class HaproxySchema {
 
     private HaproxySchema() {}
 
-    /** A path unless it has the form of host:port. */
+    /** Returns whether a socket's address is a path. It is one unless it has the form host:port. */
     static boolean isPath(String socket) {
         return socket.indexOf('/') >= 0 || socket.indexOf(':') < 0;
     }
 
-    /** Neither abns@, fd@ and their like, which nobody else can connect to, nor a whole line of haproxy.cfg. */
+    /**
+     * Accepts a path or host:port. It refuses abns@, fd@ and the like, which another process cannot connect to, and a
+     * whole line of haproxy.cfg.
+     */
     private static boolean isSocket(String text) {
         boolean closed = text.indexOf('@') >= 0 && text.indexOf('/') < 0;
         if (closed || PARAMETERS.matcher(text).matches()) {

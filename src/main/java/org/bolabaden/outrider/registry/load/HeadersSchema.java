@@ -23,7 +23,7 @@ final class HeadersSchema {
             .onlyIf(name -> !OURS.contains(name.toLowerCase(Locale.ROOT)));
     private static final ScalarSchema<String> SENT = Scalars.matching(
                     "the value of a header", "up to 1024 visible ASCII characters and spaces", "[\\x20-\\x7e]{0,1024}")
-            // Sent as it stands, a variable is a login that nobody has.
+            // Variables are not expanded, so the value would be sent literally, as a credential that does not exist.
             .onlyIf(value -> !value.contains("${"))
             .neverShown();
     private static final ScalarSchema<HeaderValue> EXPECTED = Scalars.text(
@@ -53,7 +53,7 @@ final class HeadersSchema {
 
     private HeadersSchema() {}
 
-    /** The rows by their names; the last of a name counts. */
+    /** Turns a table's rows into a map by name. If a name is repeated, the last row wins. */
     static <V> Schema<Map<String, V>> byName(TableSchema<String, V> table) {
         return table.then((rows, where) -> {
             Map<String, V> all = new LinkedHashMap<>();

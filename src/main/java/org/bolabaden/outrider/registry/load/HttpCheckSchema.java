@@ -9,11 +9,12 @@ import org.bolabaden.outrider.registry.StatusRanges;
 import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Describes what a check over HTTP has. */
+/** Describes the keys of an HTTP check. */
 final class HttpCheckSchema implements CheckKind {
     private static final Key<String> PATH = Key.optional(
                     "path",
-                    // The characters of RFC 3986: none that a proxy's configuration takes for quoting or a comment.
+                    // Allows the characters of RFC 3986, and none that a proxy's configuration would take for quoting
+                    // or a comment.
                     Scalars.matching(
                             "a request path",
                             "a path such as /_healthz, at most 1024 characters of a URL",

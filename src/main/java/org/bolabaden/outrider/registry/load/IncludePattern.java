@@ -31,10 +31,10 @@ final class IncludePattern {
         return pattern.chars().anyMatch(c -> "*?[]{}\\".indexOf(c) >= 0);
     }
 
-    /** Decides about the last name of a path. */
+    /** Returns a matcher for one segment of a path. */
     static PathMatcher matcher(String segment) {
         PathMatcher glob = FileSystems.getDefault().getPathMatcher("glob:" + segment);
-        // As in a shell: editors, git and Syncthing keep their unfinished files under hidden names.
+        // As in a shell, a glob skips hidden names, under which editors, git and Syncthing keep unfinished files.
         boolean hiddenToo = segment.startsWith(".");
         return name -> (hiddenToo || !name.toString().startsWith("."))
                 && glob.matches(name)

@@ -17,13 +17,13 @@ final class IncludeWalk {
 
     private final Set<Path> directories = new TreeSet<>();
 
-    /** The directories in which a new file could match. */
+    /** Returns the directories in which a new file could match an include. */
     Set<Path> directories() {
         return directories;
     }
 
     /**
-     * The existing files that match, sorted.
+     * Returns the existing files that match the pattern, sorted.
      *
      * @param base the directory of the including file
      * @throws IOException when a directory cannot be listed, or there are too many of them
@@ -53,14 +53,14 @@ final class IncludeWalk {
 
     private void arrive(Path path, List<String> rest, int depth, Set<Path> found) throws IOException {
         if (rest.isEmpty()) {
-            // A link to nothing is found too: an include must not vanish in silence.
+            // A dangling link is returned too, so that an include does not vanish silently.
             if (Files.isSymbolicLink(path) || (Files.exists(path) && !Files.isDirectory(path))) {
                 found.add(path);
             }
         } else if (Files.isDirectory(path)) {
             step(path, rest, depth + 1, found);
         } else if (Files.notExists(path)) {
-            // Watched as well: it may appear.
+            // A missing directory is watched too, because it may appear.
             directories.add(path);
         }
     }
@@ -71,7 +71,7 @@ final class IncludeWalk {
             return;
         }
         for (Path child : children(directory)) {
-            // A linked directory may lead back up; the file itself may still be a link.
+            // Links to directories are not followed, because they may form a cycle. A file may still be a link.
             boolean hidden = child.getFileName().toString().startsWith(".");
             if (!hidden && Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) {
                 anyDepth(child, rest, depth + 1, found);

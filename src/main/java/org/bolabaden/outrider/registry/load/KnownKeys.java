@@ -5,7 +5,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The keys that our files have anywhere: what a line that could not be read may be asked for, as it is no secret. */
+/**
+ * The names of all keys in Outrider's configuration files. An error message may quote such a name from a broken line,
+ * because it cannot be a secret.
+ */
 public final class KnownKeys {
     private KnownKeys() {}
 
@@ -13,7 +16,7 @@ public final class KnownKeys {
         return All.NAMES.contains(name);
     }
 
-    /** Made when the first file is wrong. */
+    /** Holds the names, so that they are computed only when a file first has a mistake. */
     private static final class All {
         private static final Set<String> NAMES = names();
 
@@ -24,7 +27,7 @@ public final class KnownKeys {
             return Set.copyOf(names);
         }
 
-        // The search above stops at the first of a branch.
+        // Recurses, because findValues does not search below the first "properties" of a branch.
         private static void add(JsonNode keys, Set<String> names) {
             keys.fieldNames().forEachRemaining(names::add);
             keys.findValues("properties").forEach(inner -> add(inner, names));

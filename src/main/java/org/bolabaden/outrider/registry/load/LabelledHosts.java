@@ -14,7 +14,10 @@ import org.bolabaden.outrider.registry.ServedHost;
 import org.bolabaden.outrider.registry.yaml.Located;
 import org.bolabaden.outrider.registry.yaml.Problems;
 
-/** The entries under {@code http:} without {@code backends}: containers' labels say where those run. */
+/**
+ * Collects the entries under {@code http:} that have no {@code backends}. Container labels say where these services
+ * run.
+ */
 final class LabelledHosts {
     private final boolean expected;
     private final Set<NodeName> nodes;
@@ -23,9 +26,9 @@ final class LabelledHosts {
     private final Map<String, ServedHost> all = new HashMap<>();
 
     /**
-     * None yet.
+     * Creates an empty collection.
      *
-     * @param expected whether labels are read at all: else somebody has forgotten the backends
+     * @param expected whether discovery is on; if it is not, an entry without backends is a mistake
      */
     LabelledHosts(boolean expected, Set<NodeName> nodes, NodeLookup lookup, Problems problems) {
         this.expected = expected;
@@ -38,7 +41,7 @@ final class LabelledHosts {
         return service.section() == Section.HTTP && !service.keys().has(ServiceSchema.BACKENDS);
     }
 
-    /** Takes one, with its check if it has one. */
+    /** Adds an entry without backends, with its check if it has one. */
     void add(RawService service, Optional<Check> check) {
         if (!expected) {
             problems.add(

@@ -11,25 +11,25 @@ import org.bolabaden.outrider.registry.yaml.Schema;
 import org.bolabaden.outrider.registry.yaml.Yaml;
 
 /**
- * A form of which a registry may have only what this node allows. Every key of a registry that names a file, a command or a
- * host to connect to has one of these.
+ * A schema whose values {@code registry_may} restricts. Every key of the registry that names a file, a command or a
+ * host to connect to uses one.
  *
- * @param form the same without limits
- * @param refusal why a value is not allowed; empty: it is
+ * @param form the schema without the restriction
+ * @param refusal returns why a value is not allowed, or empty if it is allowed
  */
 public record LimitedSchema<T>(Schema<T> form, BiFunction<RegistryLimits, T, Optional<String>> refusal)
         implements Schema<T> {
-    /** A path whose file is read. */
+    /** Restricts a path to the files that the registry may read. */
     static Schema<Path> file(Schema<Path> form) {
         return new LimitedSchema<>(form, RegistryLimits::ofFile);
     }
 
-    /** A host that is connected to. */
+    /** Restricts a host to those that the registry may connect to. */
     static Schema<String> host(Schema<String> form) {
         return new LimitedSchema<>(form, RegistryLimits::ofHost);
     }
 
-    /** A command that is run. */
+    /** Allows a command only if the registry may run commands. */
     static Schema<List<String>> command(Schema<List<String>> form) {
         return new LimitedSchema<>(form, RegistryLimits::ofCommand);
     }

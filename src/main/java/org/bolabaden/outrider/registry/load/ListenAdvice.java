@@ -10,13 +10,13 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.PeerList;
 import org.bolabaden.outrider.registry.Registry;
 
-/** Tells that the other nodes ask this one where it does not listen. Pure. */
+/** Warns if the other nodes poll this one at an address where its API does not listen. */
 public final class ListenAdvice {
     private ListenAdvice() {}
 
     /**
-     * Returns what is wrong and what to write; empty if the peers can reach this node, or if that cannot be told from its files: with
-     * {@code peers.list} a proxy or a tunnel may lead to any address, and with a store no peer asks.
+     * Returns the problem and its remedy. The result is empty if peers can reach this node, or if the files cannot
+     * tell: with {@code peers.list} a proxy or a tunnel may lead to any address, and with a store no peer polls.
      */
     public static Optional<String> of(NodeSettings settings, Registry registry) {
         Node self = registry.nodes().get(registry.nameOf(settings.node()));

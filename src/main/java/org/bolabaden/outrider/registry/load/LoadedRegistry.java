@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.registry.Registry;
 
 /**
- * A registry with the very bytes that it was made of, so that what was parsed is what can be kept.
+ * A registry with the exact bytes that it was parsed from, so that those same bytes can be saved.
  *
  * @param registry what the files say
  * @param source the name of the first file, a key of the contents

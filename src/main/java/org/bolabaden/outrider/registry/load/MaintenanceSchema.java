@@ -80,7 +80,7 @@ final class MaintenanceSchema {
                     MaintenanceSchema::build)
             .eitherOf(List.of(List.of(FROM, UNTIL), List.of(AT, FOR)));
 
-    /** The key, on a service and on a node. */
+    /** The {@code maintenance} key, which both services and nodes have. */
     static final Key<List<MaintenanceWindow>> KEY = Key.optional(
             "maintenance",
             new ListSchema<>(WINDOW, 0, "a list of windows such as [{days: [sun], at: \"03:00\", for: 1h}]"),

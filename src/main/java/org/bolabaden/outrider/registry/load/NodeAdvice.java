@@ -19,11 +19,11 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 
 /**
- * What an operator should know about where backends are taken to run: a registry in which nothing is on this node, and hosts
- * that are nearly a node's name. Pure.
+ * Warns of likely mistakes about which node a backend runs on: a registry with no local backend, and hosts that are
+ * nearly a node's name.
  */
 public final class NodeAdvice {
-    // Shorter ones are often right as they are: web and webs, db and dbs.
+    // Shorter names are not checked for typing errors, because they often differ on purpose: web and webs, db and dbs.
     private static final int SHORTEST_MISSPELT = 5;
 
     private final NodeSettings settings;
@@ -36,10 +36,10 @@ public final class NodeAdvice {
         this.self = registry.nameOf(settings.node());
     }
 
-    /** One line each, which begins with what it is about; empty: nothing to say. */
+    /** Returns one line for each warning. Each line begins with the key that it concerns. */
     public static List<String> of(NodeSettings settings, Registry registry) {
         NodeAdvice advice = new NodeAdvice(settings, registry);
-        return Stream.of(advice.nothingLocal(), advice.otherNameInStore(), advice.nearNames(), advice.onePlace())
+        return Stream.of(advice.nothingLocal(), advice.otherNameInStore(), advice.nearNames(), advice.sharedAddresses())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -56,7 +56,7 @@ public final class NodeAdvice {
                 + self + "' there if this node runs none of them");
     }
 
-    /** Through a store, each node is looked for by the name that the registry has for it. */
+    /** Warns if this node's name differs from the registry's name for it, under which peers look it up in the store. */
     private List<String> otherNameInStore() {
         boolean found = settings.peers().store().isEmpty()
                 || self.value().equalsIgnoreCase(settings.node().value());
@@ -91,8 +91,11 @@ public final class NodeAdvice {
         return lines;
     }
 
-    /** Backends on two nodes that are one: somebody copied an entry of {@code nodes:} and left its address. */
-    private List<String> onePlace() {
+    /**
+     * Warns of two nodes with the same address, as when an entry of {@code nodes:} was copied and its address not
+     * changed.
+     */
+    private List<String> sharedAddresses() {
         List<String> lines = new ArrayList<>();
         registry.services().values().forEach(service -> {
             Map<Endpoint, Backend> places = new HashMap<>();
@@ -121,8 +124,8 @@ public final class NodeAdvice {
     }
 
     /**
-     * Whether the one is the other with a letter left out, or with two neighbours in the wrong order. Another letter or digit in
-     * one's place is what names of nodes differ by: node-a and node-b.
+     * Returns whether {@code written} is {@code meant} with one letter left out or two neighbours swapped. A replaced
+     * letter or digit does not count, because node names usually differ that way: node-a and node-b.
      */
     private static boolean isMisspelt(String written, String meant) {
         if (Math.min(written.length(), meant.length()) < SHORTEST_MISSPELT) {

@@ -24,7 +24,7 @@ import org.bolabaden.outrider.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.registry.yaml.NearestName;
 import org.bolabaden.outrider.registry.yaml.Schema;
 
-/** Describes {@code notify:}, the list of who is told. */
+/** Describes {@code notify:}, the list of the receivers of notifications. */
 final class NotifySchema {
     static final Schema<List<ServiceName>> SERVICE_NAMES = new ListSchema<>(
             Scalars.matching(
@@ -124,7 +124,10 @@ final class NotifySchema {
                         fields.where().path()));
     }
 
-    /** One that is misspelt would never be told, and nobody would know. */
+    /**
+     * Refuses an unknown event name. A misspelt name would never match, and the missing notifications would go
+     * unnoticed.
+     */
     private static Optional<String> event(Located<String> name, DecodeContext where) {
         if (EventNames.ALL.contains(name.value())) {
             return Optional.of(name.value());
@@ -136,7 +139,7 @@ final class NotifySchema {
         return Optional.empty();
     }
 
-    /** The list, in which no two have the same name. */
+    /** Returns the receivers, and reports any two that have the same name. */
     private static Optional<List<Receiver>> distinct(Located<List<Located<Receiver>>> written, DecodeContext where) {
         Set<String> names = new HashSet<>();
         written.value().stream()

@@ -21,22 +21,23 @@ import org.bolabaden.outrider.registry.NodeSettings.Haproxy;
 import org.bolabaden.outrider.registry.Section;
 
 /**
- * Finds backends at whose very port the HAProxy beside us would listen: it would connect to itself, and each of these connections
- * to itself again, until nothing works. So it is with the most natural registry there is, a Redis at {@code node1:6379} behind
- * a service at port 6379, on node1; on all other nodes that is right.
+ * Finds backends on whose port the local HAProxy would listen. HAProxy would then connect to itself in a loop until
+ * nothing works. This happens with a very natural registry: a Redis at {@code node1:6379} behind a service at port 6379
+ * conflicts on node1, although it is correct on all other nodes.
  *
- * @param ownAddress whether an address is one of this machine's
- * @param apart whether the network is a container's own, so that this node's name leads out of it, to ports of the host
- * @param bindsTcp whether a template has HAProxy bind the ports of tcp services at {@code haproxy.tcp_bind}
+ * @param ownAddress tests whether an address is one of this machine's
+ * @param apart whether this process is in a container with its own network, so that this node's name leads to the
+ *     host's ports
+ * @param bindsTcp whether a template makes HAProxy bind the ports of tcp services at {@code haproxy.tcp_bind}
  */
 record OwnBinds(NodeSettings settings, Predicate<String> ownAddress, boolean apart, boolean bindsTcp) {
     private static final Set<String> ALL_ADDRESSES = Set.of("", "*", "0.0.0.0", "::");
     private static final int LARGEST_TEMPLATE = 1 << 20;
-    // What Docker and Podman put into containers.
+    // The marker files that Docker and Podman put into containers.
     private static final List<Path> CONTAINER = List.of(Path.of("/.dockerenv"), Path.of("/run/.containerenv"));
     private static final Path INTERFACES = Path.of("/sys/class/net");
 
-    /** Looks at this machine and at its templates. */
+    /** Creates the finder for this machine's network and this node's templates. */
     static OwnBinds here(NodeSettings settings, Predicate<String> ownAddress) {
         boolean bindsTcp = settings.templates().stream()
                 .map(NodeSettings.Template::input)
@@ -44,7 +45,10 @@ record OwnBinds(NodeSettings settings, Predicate<String> ownAddress, boolean apa
         return new OwnBinds(settings, ownAddress, inContainersNetwork(), bindsTcp);
     }
 
-    /** A user's template that names its addresses itself may bind one that the backend does not use. */
+    /**
+     * Returns whether a user's template binds like the built-in one. A template that names its own addresses may bind
+     * one that the backend does not use.
+     */
     private static boolean bindsLikeBuiltIn(String input) {
         if (input.startsWith("builtin:") || !Files.isRegularFile(Path.of(input))) {
             return false;
@@ -57,7 +61,7 @@ record OwnBinds(NodeSettings settings, Predicate<String> ownAddress, boolean apa
         }
     }
 
-    /** The backends that HAProxy would take for itself. */
+    /** Returns the local backends whose address and port HAProxy would bind itself. */
     List<BackendId> among(Section section, OptionalInt port, List<Backend> backends) {
         List<String> binds = binds(section, port);
         return backends.stream()
@@ -101,7 +105,10 @@ record OwnBinds(NodeSettings settings, Predicate<String> ownAddress, boolean apa
         return host.equals("localhost") || (HostName.isAddress(host) && ownAddress.test(host));
     }
 
-    /** Whether this process is in a container that has a network of its own: all of its interfaces end outside of it. */
+    /**
+     * Returns whether this process is in a container with its own network, where the other end of every interface is
+     * outside.
+     */
     private static boolean inContainersNetwork() {
         return CONTAINER.stream().anyMatch(Files::exists)
                 && interfaces().stream().noneMatch(OwnBinds::endsHere);

@@ -4,11 +4,14 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
 
-/** Says what this node lacks because a local backend has the port that HAProxy would bind. For {@code lint} and the event. */
+/**
+ * The warning that a local backend has the port that HAProxy would bind, and what this node loses by that. {@code lint}
+ * and the event both use it.
+ */
 public final class OwnPortWarning {
     private OwnPortWarning() {}
 
-    /** The warning; empty if no backend of the service is at such a port. */
+    /** Returns the warning, or empty if no backend of the service has a port that HAProxy would bind. */
     public static Optional<String> of(Service service) {
         return service.ownBinds().stream()
                 .findFirst()

@@ -4,13 +4,13 @@ import java.net.URI;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 
-/** How the URL of something on a server is written. */
+/** The schemas of URLs that may have a path. */
 final class PathUrls {
     static final int LONGEST = 2048;
 
     private PathUrls() {}
 
-    /** Over HTTP or HTTPS, with a path and a query if need be; whoever is to be shown to whom is not in it. */
+    /** Returns the schema of an HTTP or HTTPS URL, which may have a path and a query but no credentials. */
     static ScalarSchema<URI> of(String noun) {
         return ScalarSchema.text(
                 "a URL of " + noun,
@@ -20,7 +20,7 @@ final class PathUrls {
                         .put("maxLength", LONGEST));
     }
 
-    /** A URL of any scheme that names a host, and nobody who asks. */
+    /** Parses a URL of any scheme that has a host, and neither credentials nor a fragment. */
     static Optional<URI> parse(String text) {
         URI url = URI.create(text);
         boolean fits = text.length() <= LONGEST

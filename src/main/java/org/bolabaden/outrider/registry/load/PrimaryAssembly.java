@@ -20,13 +20,13 @@ import org.bolabaden.outrider.registry.yaml.Problems;
 import org.bolabaden.outrider.registry.yaml.Values;
 
 /**
- * Makes of what services say of their primaries what is meant, once their backends and checks are known.
+ * Resolves the keys about a service's primary, once its backends and checks are known.
  *
- * @param nodes say where hosts are reached
- * @param problems takes the mistakes
+ * @param nodes resolves hosts to the addresses of nodes
+ * @param problems collects the mistakes
  */
 record PrimaryAssembly(NodeLookup nodes, Problems problems) {
-    /** Who tells the service's primary; empty: it has none. */
+    /** Returns how the service's primary is determined, or empty if it has no primary. */
     Optional<PrimarySource> source(Values written, Check check, List<Backend> backends) {
         Optional<PrimarySource> sentinels = written.get(PrimarySchema.SENTINEL)
                 .map(sentinel -> new PrimarySource.Sentinels(SentinelSchema.resolve(sentinel, nodes, problems)));
@@ -59,7 +59,7 @@ record PrimaryAssembly(NodeLookup nodes, Problems problems) {
         return meant.size() == 1 ? Optional.of(new PrimarySource.Named(meant.getFirst())) : Optional.empty();
     }
 
-    /** The service of another one's replicas; empty when that one has a mistake. */
+    /** Builds the read pool from another service's replicas. Returns empty if that service has a mistake. */
     Optional<Service> readPool(RawService written, Optional<Service> primary) {
         return primary.filter(parent ->
                         parent.primary().isPresent() && !parent.backends().isEmpty())
@@ -106,7 +106,9 @@ record PrimaryAssembly(NodeLookup nodes, Problems problems) {
                 tls);
     }
 
-    /** The check that knows how Redis is asked: itself, or the first such part. */
+    /**
+     * Returns the Redis check, which has the login and TLS settings: the check itself, or its first part of type redis.
+     */
     private static Optional<Check.Redis> redis(Check check) {
         Stream<Check> parts = check instanceof Check.Several several ? several.parts().stream() : Stream.of(check);
         return parts.filter(Check.Redis.class::isInstance)

@@ -12,7 +12,10 @@ import org.bolabaden.outrider.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Describes what a tcp service can say of its primary: who tells which one it is, and whether its replicas are a pool. */
+/**
+ * Describes the keys of a tcp service about its primary: how the primary is determined, and whether the replicas form a
+ * read pool.
+ */
 final class PrimarySchema {
     static final Key<Values> SENTINEL = Key.optional(
             "sentinel",
@@ -41,13 +44,13 @@ final class PrimarySchema {
     private PrimarySchema() {}
 
     /**
-     * The backend that is the primary, or {@link #ROLE}.
+     * The value of {@code primary:}, which names a backend or is {@link #ROLE}.
      *
-     * @param host as it is written
-     * @param port empty: the host says enough
+     * @param host the host as it is written
+     * @param port empty if the host alone identifies the backend
      */
     record Choice(String host, Optional<Integer> port) {
-        /** Whoever says so himself. */
+        /** The primary is the backend that answers {@code ROLE} with master. */
         static final Choice ROLE = new Choice("role", Optional.empty());
 
         boolean names(Endpoint backend) {
@@ -61,7 +64,7 @@ final class PrimarySchema {
         }
     }
 
-    /** Tells of keys that do not go together. */
+    /** Reports keys about the primary that do not go together. */
     static void verify(Fields fields) {
         if (fields.has(SENTINEL) && fields.has(PRIMARY)) {
             fields.error("both sentinel and primary, expected one of them");

@@ -10,27 +10,27 @@ import org.bolabaden.outrider.registry.yaml.Problems;
 import org.bolabaden.outrider.registry.yaml.Values;
 
 /**
- * A {@code check:} as far as it is written at one level. What is empty is inherited, key by key, from the next
- * level: service, section defaults, defaults, this node's {@code health_checks}.
+ * A {@code check:} as it is written at one level. Missing keys are inherited, one by one, from the next level: service,
+ * section defaults, defaults, this node's {@code health_checks}.
  *
- * @param kind of check
- * @param written its keys
- * @param parts the checks that it consists of; empty: it is one
+ * @param kind the kind of check
+ * @param written the keys that are written at this level
+ * @param parts the checks that it combines; empty for a single check
  */
 record RawCheck(Optional<CheckKind> kind, Values written, Optional<Parts> parts) {
     static final RawCheck NOTHING = new RawCheck(Optional.empty(), Values.NONE, Optional.empty());
 
     /**
-     * The checks that are one, as they are written under {@code all:} or {@code any:}.
+     * The checks that are combined under {@code all:} or {@code any:}.
      *
      * @param mode how many must pass
-     * @param checks each is laid over the check that it is part of; 1 to 16
+     * @param checks 1 to 16 checks, each of which inherits from the enclosing check
      */
     record Parts(Check.Several.Mode mode, List<RawCheck> checks) {}
 
     /**
-     * This level with a nearer one laid over it; a change of type drops what was meant for the other type, and a type
-     * drops the parts of a farther level.
+     * Returns this level overridden by a more specific one. A change of type drops the keys of the old type, and
+     * setting a type drops inherited parts.
      */
     RawCheck under(RawCheck nearer) {
         boolean changes = kind.isPresent() && nearer.kind.isPresent() && !kind.equals(nearer.kind);
@@ -40,12 +40,12 @@ record RawCheck(Optional<CheckKind> kind, Values written, Optional<Parts> parts)
                 nearer.parts.or(() -> nearer.kind.isPresent() ? Optional.empty() : parts));
     }
 
-    /** What each of its parts is laid over: this one without parts, of that kind. */
+    /** Returns what the parts inherit: this check without its parts, with the given kind. */
     RawCheck ground(CheckKind actual) {
         return new RawCheck(Optional.of(actual), written, Optional.empty());
     }
 
-    /** Tells about keys of this level that a check of the kind cannot have. */
+    /** Reports the keys at this level that a check of the given kind cannot have. */
     void refuseUnfit(CheckKind actual, Problems problems) {
         for (Key<?> key : CheckKinds.KEYS) {
             written.located(key)
@@ -60,33 +60,33 @@ record RawCheck(Optional<CheckKind> kind, Values written, Optional<Parts> parts)
     }
 
     /**
-     * The check that runs, with the last defaults filled in. Tells about what it cannot do without, and has nowhere.
+     * Builds the check with the remaining defaults, and reports required keys that no level sets.
      *
-     * @param whose the name of the service
-     * @param addressOf where a node of the registry is reached; any other host is itself
+     * @param serviceName the name of the service, where a missing key is reported
+     * @param addressOf maps a node's name to its address, and any other host to itself
      */
     Check resolve(
             CheckKind actual,
-            Located<?> whose,
-            Check.Schedule standard,
+            Located<?> serviceName,
+            Check.Schedule defaultSchedule,
             UnaryOperator<String> addressOf,
             Problems problems) {
         actual.verify(written, problems);
         actual.required().stream()
                 .filter(key -> !written.has(key))
                 .forEach(key -> problems.add(
-                        whose.place(),
-                        whose.path() + ".check." + key.name() + ": is missing for a check of type " + actual.word()
-                                + ", expected " + key.form().expected()));
-        return actual.build(common(standard, addressOf), written);
+                        serviceName.place(),
+                        serviceName.path() + ".check." + key.name() + ": is missing for a check of type "
+                                + actual.word() + ", expected " + key.form().expected()));
+        return actual.build(common(defaultSchedule, addressOf), written);
     }
 
-    /** What every kind of check has. */
-    Check.Common common(Check.Schedule standard, UnaryOperator<String> addressOf) {
+    /** Returns the settings that every kind of check has. */
+    Check.Common common(Check.Schedule defaultSchedule, UnaryOperator<String> addressOf) {
         return new Check.Common(
                 new Check.Schedule(
-                        written.get(CheckSchema.INTERVAL).orElse(standard.interval()),
-                        written.get(CheckSchema.TIMEOUT).orElse(standard.timeout())),
+                        written.get(CheckSchema.INTERVAL).orElse(defaultSchedule.interval()),
+                        written.get(CheckSchema.TIMEOUT).orElse(defaultSchedule.timeout())),
                 written.get(CheckSchema.ADDRESS).map(addressOf),
                 written.get(CheckSchema.PORT));
     }

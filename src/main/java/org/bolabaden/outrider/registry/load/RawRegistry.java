@@ -6,7 +6,7 @@ import org.bolabaden.outrider.registry.yaml.Values;
 /**
  * One file of the registry, decoded but not yet put together with the others.
  *
- * @param keys at its top
+ * @param keys the file's top-level keys
  * @param services the {@code http:} and then the {@code tcp:} services
  */
 record RawRegistry(Values keys, List<RawService> services) {}

@@ -9,11 +9,11 @@ import org.bolabaden.outrider.registry.yaml.Located;
 import org.bolabaden.outrider.registry.yaml.Values;
 
 /**
- * A service with everything but what depends on other files and on this node.
+ * A decoded service, without the parts that depend on other files or on this node.
  *
- * @param port that the proxies bind; empty: visitors find it by host name
- * @param keys what stands under its name, or under the name of the service whose replicas it has
- * @param readsOf what makes it the pool of another one's replicas; empty: it is a service of its own
+ * @param port the port that the proxies bind; empty if clients find the service by host name
+ * @param keys the keys under the service's name; for a read pool, those of the service with the primary
+ * @param readsOf set for a read pool of another service's replicas; empty for an ordinary service
  */
 record RawService(
         Located<ServiceName> name,
@@ -22,10 +22,10 @@ record RawService(
         Values keys,
         Optional<ReadsOf> readsOf) {
     /**
-     * Whose replicas they are.
+     * The origin of a read pool.
      *
-     * @param service that other one, which stands in front of it
-     * @param maxLag how long a replica may have heard nothing of its primary; empty: that does not matter
+     * @param service the service whose replicas form the pool; it precedes the pool in the list of services
+     * @param maxLag how long a replica may go without contact to its primary; empty for no limit
      */
     record ReadsOf(ServiceName service, Optional<Duration> maxLag) {}
 

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.registry.yaml.Problems;
 import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Describes what a check of a Redis has. */
+/** Describes the keys of a Redis check. */
 final class RedisCheckSchema implements CheckKind {
     static final ScalarSchema<String> USER_NAME =
             Scalars.matching("a user's name", "1 to 128 visible characters", "[\\x21-\\x7e]{1,128}");

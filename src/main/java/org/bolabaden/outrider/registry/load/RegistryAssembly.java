@@ -31,9 +31,9 @@ import org.bolabaden.outrider.registry.yaml.Problems;
 import org.bolabaden.outrider.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Puts the files of a registry together: what must be unique is, what is inherited is filled in. */
+/** Combines the files of a registry. It checks that names are unique, and fills in inherited values. */
 final class RegistryAssembly {
-    // 6,000 services with three backends each.
+    // The size limit of a registry, which allows 6,000 services with three backends each.
     private static final int LARGEST = 30_000;
     private static final int SERVICE_SIZE = 2;
 
@@ -50,9 +50,9 @@ final class RegistryAssembly {
     private boolean allowShrink;
 
     /**
-     * Begins a registry.
+     * Begins an empty registry.
      *
-     * @param settings who this node is, and the last defaults of checks
+     * @param settings this node's name and the fallback defaults of checks
      */
     RegistryAssembly(NodeSettings settings, Problems problems) {
         this.settings = settings;
@@ -92,7 +92,9 @@ final class RegistryAssembly {
         }
     }
 
-    /** Whether that was told, so that no more files are to be read. */
+    /**
+     * Returns whether the registry has exceeded its size limit. That was reported, and no more files should be read.
+     */
     boolean isTooLarge() {
         return size > LARGEST;
     }
@@ -108,7 +110,8 @@ final class RegistryAssembly {
             services.stream()
                     .filter(service -> service.section() == section && !LabelledHosts.has(service))
                     .forEach(service -> build(service, lookup, built)
-                            .map(made -> made.at(binds.among(made.section(), made.port(), made.backends())))
+                            .map(made ->
+                                    made.withPortConflicts(binds.among(made.section(), made.port(), made.backends())))
                             .ifPresent(made -> {
                                 SiteSchema.verify(made, service.keys(), problems);
                                 places.agree(made, service.name());
@@ -127,7 +130,7 @@ final class RegistryAssembly {
                 Forwarding.NONE);
     }
 
-    /** Those that are served as labels say. */
+    /** Returns the settings of the hosts whose backends come from container labels. */
     private Map<String, ServedHost> hosts(NodeLookup lookup) {
         LabelledHosts hosts =
                 new LabelledHosts(discovers || settings.discovery().isPresent(), nodes.keySet(), lookup, problems);

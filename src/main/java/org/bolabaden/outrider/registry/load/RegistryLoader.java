@@ -27,17 +27,18 @@ import org.bolabaden.outrider.registry.yaml.YamlReader;
 public final class RegistryLoader {
     private static final int MOST_FILES = 2_000;
 
-    /** Where the files lie. */
+    /** The kind of directory that the registry's files are read from. */
     public enum Origin {
-        /** In the configuration directory. */
+        /** The files are the user's own, in the configuration directory. */
         USER,
         /**
-         * In a generation: every file that counted is there, and one besides. A file that was reached under two names is
-         * there under the first alone, so a missing one is no mistake; the version says whether all is as it was.
+         * The files are a saved generation, which has every file that was read, plus a description. A file that was
+         * reached under two names is saved only under the first, so a missing file is not a mistake. The version shows
+         * whether the copy is intact.
          */
         GENERATION;
 
-        /** What a generation has besides. */
+        /** The name of the extra file that describes a saved generation. */
         public static final String DESCRIPTION = "generation.json";
     }
 
@@ -59,7 +60,9 @@ public final class RegistryLoader {
         this.context = context;
     }
 
-    /** The registry with what it was read from; meaningful when no problem was told. */
+    /**
+     * Returns the registry with the bytes that it was read from. The result is valid only if no problem was reported.
+     */
     LoadedRegistry load(Path source) {
         read(source, RegistrySchema.ROOT, new ArrayList<>());
         Registry registry = assembly.build(ContentHash.of(contents));
@@ -115,7 +118,7 @@ public final class RegistryLoader {
         try {
             List<Path> files = walk.find(directory, pattern.value());
             if (files.isEmpty() && !IncludePattern.isGlob(pattern.value()) && origin == Origin.USER) {
-                // Looked for again at every poll, so that the file is seen when it appears.
+                // The missing file is watched, so that it is noticed when it appears.
                 watched.add(directory.resolve(pattern.value()).normalize());
                 problems.add(
                         pattern, "no such file: " + QuotableText.name(pattern.value()) + ", expected a file or a glob");

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Schema;
 
-/** Describes {@code registry_may:}. What it does not list is not allowed, so that a short list is a strict one. */
+/** Describes {@code registry_may:}. A right that is not listed is denied, so a short list is a strict one. */
 final class RegistryRightsSchema {
     private static final Set<String> ANSWERS = Set.of("yes", "no", "true", "false", "on", "off");
     private static final Key<Boolean> RUN_COMMANDS =

@@ -77,14 +77,14 @@ public final class RegistrySchema {
     private static final String NO_UDP =
             "is out of scope, as HAProxy passes no UDP on, expected udp routers in a file of Traefik's own, or a DNS record for each node that has the service";
 
-    /** services.yaml itself. */
+    /** The schema of services.yaml itself. */
     public static final MappingSchema<RawRegistry> ROOT = MappingSchema.checked(
                     "a registry that begins with version: 1",
                     List.of(VERSION, INCLUDE, ALLOW_SHRINK, NODES, DEFAULTS, DISCOVERY, HTTP, TCP),
                     RegistrySchema::build)
             .refusing(Map.of("udp", NO_UDP));
 
-    /** A file that it includes. */
+    /** The schema of a file that services.yaml includes. */
     public static final MappingSchema<RawRegistry> INCLUDED = MappingSchema.checked(
                     "a mapping with http, tcp, nodes or include",
                     List.of(VERSION, INCLUDE, NODES, HTTP, TCP),
@@ -99,7 +99,7 @@ public final class RegistrySchema {
                     "allow_shrink",
                     "is not allowed in an included file, expected it in the first file alone"));
 
-    // Of the service of another one's replicas.
+    // The suffix that makes a read pool's name from the name of its service.
     private static final String ENDING = "-ro";
 
     private RegistrySchema() {}
@@ -132,7 +132,8 @@ public final class RegistrySchema {
 
     private static RawService service(Section section, TableSchema.Row<String, Values> row) {
         Located<String> name = row.name();
-        // A pattern is no name for HAProxy, a metric or a URL.
+        // A wildcard cannot be a name in HAProxy, a metric or a URL. It becomes the service's host, and a sample of it
+        // the name.
         Values keys = name.value().contains("*")
                 ? Values.of(SiteSchema.HOSTS, new Located<>(List.of(name), name.place(), name.path()))
                         .under(row.value())
@@ -163,7 +164,9 @@ public final class RegistrySchema {
                 Optional.of(new RawService.ReadsOf(primary, pool.value().get(PrimarySchema.MAX_LAG)))));
     }
 
-    /** The first thing that is wrong with the keys of that text, each by itself; empty: nothing. */
+    /**
+     * Returns the first mistake in a registry's text, or empty if there is none. Each key is checked by itself only.
+     */
     public static Optional<String> mistake(String yaml) {
         Problems problems = new Problems();
         new YamlReader(problems, KnownKeys::has)

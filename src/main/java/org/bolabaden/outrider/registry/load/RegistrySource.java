@@ -11,22 +11,23 @@ import org.bolabaden.outrider.registry.yaml.Problems;
 import org.bolabaden.outrider.registry.yaml.SourcePosition;
 
 /**
- * Where the registry's first file is: where watcher.yaml says, or at the same place within what was pulled.
+ * Locates the registry's first file: at the path in watcher.yaml, or at the same relative path in the commit that was
+ * pulled.
  *
  * @param directory the configuration directory
  */
 record RegistrySource(Path directory, NodeSettings settings, DistributionSettings distribution) {
-    /** The file; empty when there is none to look for, which was told. */
+    /** Returns the registry's first file. If it cannot be located, the problem is reported and the result is empty. */
     Optional<Path> file(Problems problems) {
         return distribution.git().isEmpty() ? Optional.of(settings.source()) : pulled(problems);
     }
 
-    /** Whether there is something to read: false only before the first commit was fetched. */
+    /** Returns whether there is a registry to read. It is false only before the first commit has been fetched. */
     boolean isThere() {
         return distribution.git().isEmpty() || Files.exists(current());
     }
 
-    /** What tells that the file is another one by now. */
+    /** Returns the link to the current commit, whose change means a new registry. Without git the set is empty. */
     Set<Path> watched() {
         return distribution.git().isEmpty() ? Set.of() : Set.of(current());
     }
@@ -46,7 +47,7 @@ record RegistrySource(Path directory, NodeSettings settings, DistributionSetting
             return Optional.empty();
         }
         try {
-            // Once: all files of one load are of one commit.
+            // The link is resolved once, so that all files of one load come from the same commit.
             return Optional.of(current().toRealPath().resolve(home.relativize(source)));
         } catch (IOException nothing) {
             problems.add(

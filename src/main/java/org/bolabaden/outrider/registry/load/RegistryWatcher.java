@@ -20,13 +20,15 @@ import org.bolabaden.outrider.registry.Stage;
  * Notices changes of the configuration, however they are made: written in place, renamed over, a link that points
  * elsewhere, the whole directory replaced, a new file that an include matches, a file gone.
  *
- * <p>It polls. inotify, and so the JDK's WatchService, reports a directory and not a path: after a link is swapped or
- * a parent directory is replaced, as git, Syncthing and Kubernetes do, it goes on watching what is no longer
- * configured, and on a full queue it drops. Looking at 100 files takes about a millisecond, four times a second.
+ * <p>The watcher polls, because inotify, and so the JDK's WatchService, follows a directory and not a path: after a
+ * link is swapped or a parent directory is replaced, as git, Syncthing and Kubernetes do, it goes on watching what is
+ * no longer configured, and it drops events when its queue is full. A poll of 100 files takes about a millisecond, and
+ * runs four times a second.
  *
- * <p>A change is reported as its {@link Patience} has it: by itself once no further one was seen for 100 ms, or 500 ms
- * after the first at the latest, so within 0.8 s. It may be reported although nothing changed in the end; the listener compares {@link Registry#version}. When
- * the load changes what is watched, it is reported once more, because the new files may have changed meanwhile.
+ * <p>{@link Patience} decides when a change is reported: by default once no further one was seen for 100 ms, or 500 ms
+ * after the first at the latest, so within 0.8 s. A change may be reported although nothing changed in the end; the
+ * listener compares {@link Registry#version}. When the load changes the set of watched paths, a change is reported once
+ * more, because the new files may have changed meanwhile.
  */
 public final class RegistryWatcher implements Stage {
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
@@ -37,26 +39,27 @@ public final class RegistryWatcher implements Stage {
     private final Supplier<Patience> patience;
     private final Worker worker;
 
-    // Of the watcher's thread alone, once that runs. Empty: the first look differs.
+    // The stamps of the last poll, used only by the watcher's thread. The map starts empty, so that the first poll
+    // reports a change.
     private Map<Path, FileStamp> known = Map.of();
-    // What was there before the first look: what has vanished by then may come back as well.
+    // The paths that existed at the start. One that has vanished by the first poll also gets time to come back.
     private Set<Path> atStart = Set.of();
     private boolean begun;
 
     /**
-     * How long a change is waited out.
+     * How long the watcher waits for a change to finish before reporting it.
      *
-     * @param quiet how long nothing further must have changed
-     * @param longest after that it is reported although it goes on
+     * @param quiet how long no further change must be seen
+     * @param longest after this time the change is reported even if it continues
      * @param grace how long a file that vanished may take to come back
      */
     public record Patience(Duration quiet, Duration longest, Duration grace) {
-        /** Of files that are written at once. */
+        /** The waiting times for files that are written in one step. */
         public static final Patience PLAIN =
                 new Patience(Duration.ofMillis(100), Duration.ofMillis(500), Duration.ZERO);
         /**
-         * Of files that a transfer brings one by one, or writes in place: half of one may be without a mistake. Syncthing
-         * deletes first and renames then; seconds lie in between on a slow link.
+         * The waiting times for files that a transfer delivers one by one or writes in place, where half a file may be
+         * valid. Syncthing deletes a file before it renames the new one, with seconds in between on a slow link.
          */
         public static final Patience TRANSFERRED =
                 new Patience(Duration.ofSeconds(1), Duration.ofSeconds(30), Duration.ofSeconds(5));
@@ -65,10 +68,11 @@ public final class RegistryWatcher implements Stage {
     /**
      * Prepares a watcher; {@link #start} it.
      *
-     * @param watched what to watch now, see {@link ConfigurationDirectory#watched}; asked before each look
-     * @param changed called on the watcher's thread after a change, never twice at once; it should load anew
-     * @param patience asked at each change
-     * @param events told once when the listener throws, after which watching goes on
+     * @param watched supplies the paths to watch before each poll, see {@link ConfigurationDirectory#watched}
+     * @param changed called on the watcher's thread after a change, never twice at once; it should load the
+     *     configuration again
+     * @param patience supplies the waiting times at each change
+     * @param events gets one event when the listener throws, after which watching goes on
      */
     public RegistryWatcher(
             Supplier<Set<Path>> watched, Runnable changed, Supplier<Patience> patience, EventSink events) {
@@ -81,16 +85,16 @@ public final class RegistryWatcher implements Stage {
                 IDLE,
                 Duration.ofSeconds(1),
                 this::turn,
-                failed -> events.emit(Event.error("registry_reload_failed").reason(what(failed))));
+                failed -> events.emit(Event.error("registry_reload_failed").reason(describe(failed))));
     }
 
     /**
-     * Starts to watch; once. The first look is reported in any case, so that no change falls between the first load and
-     * the first look, whichever of them comes first.
+     * Starts watching; call it once. The first poll always reports a change, so that none is lost between the first
+     * load and the first poll, whichever comes first.
      */
     @Override
     public void start() {
-        atStart = present(look());
+        atStart = present(poll());
         worker.start();
     }
 
@@ -107,11 +111,11 @@ public final class RegistryWatcher implements Stage {
 
     private Duration turn() throws InterruptedException {
         if (!begun) {
-            // The first checks go first.
+            // Skip the first poll, so that the first health checks run sooner.
             begun = true;
             return IDLE;
         }
-        Map<Path, FileStamp> now = look();
+        Map<Path, FileStamp> now = poll();
         boolean differs = differ(known, now);
         known = differs ? settle(now) : now;
         if (differs) {
@@ -137,7 +141,7 @@ public final class RegistryWatcher implements Stage {
                 return last;
             }
             Thread.sleep(SETTLING);
-            Map<Path, FileStamp> next = look();
+            Map<Path, FileStamp> next = poll();
             if (differ(last, next)) {
                 lastChange = System.nanoTime();
             }
@@ -152,7 +156,7 @@ public final class RegistryWatcher implements Stage {
                 .collect(Collectors.toSet());
     }
 
-    private Map<Path, FileStamp> look() {
+    private Map<Path, FileStamp> poll() {
         Map<Path, FileStamp> stamps = new HashMap<>();
         watched.get().forEach(path -> stamps.put(path, FileStamp.of(path)));
         return stamps;
@@ -165,8 +169,10 @@ public final class RegistryWatcher implements Stage {
                                 .differs(entry.getValue()));
     }
 
-    /** Where it happened, for whoever mends it; its own words may repeat what it stumbled over in a file. */
-    private static String what(Throwable failed) {
+    /**
+     * Describes a failure by its class and location. Its message is left out, because it may quote a file's content.
+     */
+    private static String describe(Throwable failed) {
         StackTraceElement[] trace = failed.getStackTrace();
         return failed.getClass().getSimpleName() + (trace.length == 0 ? "" : " at " + trace[0]);
     }

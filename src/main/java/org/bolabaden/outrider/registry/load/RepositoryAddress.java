@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How a repository is named, and why some names are refused. */
+/** Validates the address of a git repository. */
 public final class RepositoryAddress {
     private static final String EXPECTED =
             "expected https://…, ssh://…, git://…, file://…, user@host:path or an absolute path";
@@ -13,16 +13,19 @@ public final class RepositoryAddress {
     private static final Pattern URL =
             Pattern.compile("([A-Za-z][A-Za-z0-9+.-]*)://(?:([^/@]*)@)?(\\[[^\\]]*\\]|[^/:]*).*");
     private static final Pattern SCP_LIKE = Pattern.compile("(?:[A-Za-z0-9._-]+@)?[A-Za-z0-9._-]+:(?!:).+");
-    // What GitHub and GitLab hand out; people put it where the user's name belongs.
+    // Matches tokens of GitHub and GitLab, which users put into a URL in place of the user name.
     private static final Pattern TOKEN = Pattern.compile("(?:gh[a-z]_|github_pat_|gl[a-z]+-).*|.{33,}");
-    // A slash in it ends the server's name too early for the expression above.
+    // Matches a password that contains a slash, which the URL pattern would take for the end of the host name.
     private static final Pattern PASSWORD_WITH_SLASH = Pattern.compile("[^/]*://[^/@]*:(?![0-9]{0,5}/)[^@]*@.*");
     private static final String VARIABLE = "${";
     private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
 
     private RepositoryAddress() {}
 
-    /** Why it cannot be used, and what to do; empty: it can. Never repeats the address. */
+    /**
+     * Returns why the address cannot be used, with the remedy, or empty if it is fine. The message never repeats the
+     * address.
+     */
     public static Optional<String> fault(String repo) {
         Matcher url = URL.matcher(repo);
         if (url.matches()) {
@@ -60,12 +63,14 @@ public final class RepositoryAddress {
                 : Optional.empty();
     }
 
-    /** Whether it is reached over ssh. */
+    /** Returns whether the repository is reached over ssh. */
     static boolean overSsh(String repo) {
         return repo.startsWith("ssh://") || (!repo.contains("://") && !repo.startsWith("/"));
     }
 
-    /** Whether a password would be seen by nobody on its way. */
+    /**
+     * Returns whether a password would be safe in transit: the repository is reached by https, or by http on loopback.
+     */
     static boolean keepsSecrets(String repo) {
         Matcher url = URL.matcher(repo);
         return repo.startsWith("https://")

@@ -20,7 +20,7 @@ import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Yaml.Scalar;
 
-/** The kinds of single values that several files have. */
+/** The schemas of single values that several configuration files share. */
 final class Scalars {
     static final String HOST_SCHEMA_PATTERN =
             "^[A-Za-z0-9_\\u0080-\\uffff]([A-Za-z0-9_.\\u0080-\\uffff-]*[A-Za-z0-9_\\u0080-\\uffff])?\\.?$|^[0-9A-Fa-f:.]+$";
@@ -38,7 +38,7 @@ final class Scalars {
                     Scalars::endpoint,
                     s -> s.put("pattern", "^(\\[[0-9A-Fa-f:.]+\\]|[A-Za-z0-9_.\\u0080-\\uffff-]+):[0-9]{1,5}$"))
             .hinting(CommonMistakes::endpoint);
-    /** A share that is at least something. */
+    /** A percentage from 1 to 100. */
     static final ScalarSchema<Percent> PERCENT = ScalarSchema.text(
                     "a percentage",
                     "a whole percentage from 1% to 100%",
@@ -63,13 +63,13 @@ final class Scalars {
                 ScalarSchema.Repeated.AMOUNTS);
     }
 
-    /** {@code true} or {@code false}. */
+    /** Returns the schema of a value that is {@code true} or {@code false}. */
     static ScalarSchema<Boolean> truth(String noun) {
         return new ScalarSchema<>(
                 noun,
                 "true or false",
                 Set.of(Scalar.Type.TRUTH),
-                // YAML 1.2 takes yes and on for text; who writes them means this all the same.
+                // YAML 1.2 reads yes and on as text, but a user who writes them means true.
                 text -> switch (text.toLowerCase(Locale.ROOT)) {
                     case "true", "yes", "on" -> Optional.of(true);
                     case "false", "no", "off" -> Optional.of(false);
@@ -84,7 +84,7 @@ final class Scalars {
         return Key.optional(name, truth("a switch"), standard, documentation);
     }
 
-    /** Text that is one of the words, in whatever case. */
+    /** Returns the schema of a text that must be one of the given words, ignoring case. */
     static <T> ScalarSchema<T> word(String noun, List<T> values, Function<T, String> spelling) {
         List<String> words = values.stream().map(spelling).toList();
         return ScalarSchema.text(
@@ -99,13 +99,13 @@ final class Scalars {
                 });
     }
 
-    /** One of the constants, by its name in small letters. */
+    /** Returns the schema of an enum whose constants are written in lower case. */
     static <T extends Enum<T>> ScalarSchema<T> word(String noun, Class<T> values) {
         return word(
                 noun, List.of(values.getEnumConstants()), value -> value.name().toLowerCase(Locale.ROOT));
     }
 
-    /** A duration within bounds, which are written as in the file. */
+    /** Returns the schema of a duration within bounds, which are given in the file's notation, such as {@code 50ms}. */
     static ScalarSchema<Duration> duration(String least, String most) {
         Duration shortest = DurationText.parse(least).orElseThrow();
         Duration longest = DurationText.parse(most).orElseThrow();
@@ -119,7 +119,7 @@ final class Scalars {
                 .hinting(CommonMistakes::duration);
     }
 
-    /** Any text that is not empty. */
+    /** Returns the schema of a non-empty text of limited length. */
     static ScalarSchema<String> text(String noun, String expected, int most) {
         return ScalarSchema.text(
                 noun,
@@ -128,7 +128,10 @@ final class Scalars {
                 s -> s.put("minLength", 1).put("maxLength", most));
     }
 
-    /** Text that matches as a whole; the expression must mean the same in Java and in JSON Schema. */
+    /**
+     * Returns the schema of a text that must match the expression in full. The expression must mean the same in Java
+     * and in JSON Schema.
+     */
     static ScalarSchema<String> matching(String noun, String expected, String expression) {
         Pattern pattern = Pattern.compile(expression);
         return ScalarSchema.text(
@@ -154,7 +157,10 @@ final class Scalars {
                 : HostName.parse(host).map(name -> new Endpoint(name, Integer.parseInt(matcher.group(3))));
     }
 
-    /** A switch. YAML 1.2 takes on and off for text, and people who write true mean the same. */
+    /**
+     * Returns the schema of a switch that is on or off. YAML 1.2 reads these words as text; true and false are accepted
+     * too.
+     */
     static <T> ScalarSchema<T> onOrOff(T on, T off) {
         return new ScalarSchema<>(
                 "a switch",
@@ -169,7 +175,7 @@ final class Scalars {
                 ScalarSchema.Repeated.AMOUNTS);
     }
 
-    /** A value, or {@code off}. */
+    /** Extends a schema so that it also accepts {@code off}. */
     static <T> ScalarSchema<T> orOff(ScalarSchema<T> form, T off) {
         return new ScalarSchema<>(
                 form.noun(),
@@ -186,7 +192,10 @@ final class Scalars {
                 form.repeated());
     }
 
-    /** Bytes within bounds, which are written as in the file. */
+    /**
+     * Returns the schema of a size in bytes within bounds, which are given in the file's notation, such as
+     * {@code 10MB}.
+     */
     static ScalarSchema<Long> size(String least, String most) {
         long smallest = bytes(least).orElseThrow();
         long largest = bytes(most).orElseThrow();

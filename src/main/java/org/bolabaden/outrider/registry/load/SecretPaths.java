@@ -15,13 +15,13 @@ import org.bolabaden.outrider.registry.Receiver;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Service;
 
-/** Which files hold secrets, by the settings that name them. Pure. */
+/** Lists the files that hold secrets, by the settings that name them. */
 public final class SecretPaths {
     private final Map<String, Path> paths = new TreeMap<>();
 
     private SecretPaths() {}
 
-    /** All that this node reads, but for those of distribution.yaml. */
+    /** Returns all secret files that this node reads, except those of distribution.yaml. */
     public static Map<String, Path> of(NodeSettings settings, Registry registry) {
         SecretPaths found = new SecretPaths();
         found.add("api.token_file", settings.api().tokenFile());

@@ -96,11 +96,12 @@ final class SentinelSchema {
         }
     }
 
-    /** What is meant, once it is known where nodes are reached. */
+    /** Builds the Sentinel settings, once the addresses of the nodes are known. */
     static SentinelSettings resolve(Values written, NodeLookup nodes, Problems problems) {
         Optional<String> own = written.get(SENTINEL_USER);
         Optional<Login> redis = written.get(PASSWORD_FILE).map(file -> new Login(written.get(USER), file));
-        // A password of their own is hardly that of Redis' user.
+        // If the Sentinels have their own password, it is unlikely to belong to the Redis user, so that user is not
+        // inherited.
         Optional<Login> login = written.get(SENTINEL_PASSWORD_FILE)
                 .map(file -> new Login(own, file))
                 .or(() -> redis.map(both -> new Login(own.or(both::user), both.passwordFile())));
@@ -115,7 +116,10 @@ final class SentinelSchema {
                 written.get(ISOLATION));
     }
 
-    /** One that is listed twice, be it under two names, would count twice in every majority. */
+    /**
+     * Resolves the Sentinels' addresses and reports duplicates. A Sentinel listed twice, even under two names, would
+     * count twice in every majority.
+     */
     private static List<Endpoint> reached(List<Located<Endpoint>> sentinels, NodeLookup nodes, Problems problems) {
         UniqueNames once = new UniqueNames("duplicate sentinel", problems);
         List<Endpoint> reached = new ArrayList<>();

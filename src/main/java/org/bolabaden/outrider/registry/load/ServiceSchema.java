@@ -19,7 +19,7 @@ import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Schema;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Describes what stands under a service's name, in either section. */
+/** Describes the keys under a service's name, in both the http and the tcp section. */
 final class ServiceSchema {
 
     /** How many characters a tcp service's name may have. */

@@ -16,7 +16,10 @@ import org.bolabaden.outrider.registry.yaml.Problems;
 import org.bolabaden.outrider.registry.yaml.UniqueNames;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Sees to it that each request and each connection has one service, and that services which share a host or a port agree. */
+/**
+ * Checks that each request and each connection matches only one service, and that services which share a host or a port
+ * have compatible settings.
+ */
 final class SharedPlaces {
     private final Problems problems;
     private final UniqueNames names;
@@ -35,7 +38,10 @@ final class SharedPlaces {
         this.serverNames = new UniqueNames("duplicate name at this port", problems);
     }
 
-    /** Names before aliases: a name belongs to its service, wherever an alias of another stands. */
+    /**
+     * Claims all service names before any alias, so that a name belongs to its service wherever another service's alias
+     * is written.
+     */
     void claim(List<RawService> services) {
         Set<String> partly = new HashSet<>();
         for (RawService service : services) {
@@ -54,9 +60,9 @@ final class SharedPlaces {
     }
 
     /**
-     * Those beside its name.
+     * Claims the hosts that a service has in addition to its name.
      *
-     * @param partly names whose services do not have all of the host of that name
+     * @param partly the names of services that do not serve the whole host of the same name
      */
     private void claimHosts(RawService service, Set<String> partly) {
         BiConsumer<String, Located<?>> whole = (host, by) -> (partly.contains(host) ? hosts : names).claim(host, by);
@@ -89,7 +95,10 @@ final class SharedPlaces {
         asked.forEach(name -> serverNames.claim(NodeLookup.lower(name.value()) + ":" + port.value(), name));
     }
 
-    /** What happens before a proxy knows the service has to be the same for all that may be meant. */
+    /**
+     * Requires equal settings for what a proxy does before it knows the service: the PROXY protocol on a shared port,
+     * and TLS options on a shared host.
+     */
     void agree(Service service, Located<?> at) {
         if (service.port().isPresent()) {
             agree(

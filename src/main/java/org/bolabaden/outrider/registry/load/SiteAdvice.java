@@ -10,11 +10,11 @@ import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.Site;
 
-/** What services ask for and the edge of this node cannot do. Pure. */
+/** Warns of service settings that this node's proxy cannot apply. */
 final class SiteAdvice {
     private SiteAdvice() {}
 
-    /** Tells each by its place in the file. */
+    /** Reports each warning with the path of its key. */
     static void tell(NodeSettings settings, Collection<Service> services, BiConsumer<String, String> say) {
         List<String> inputs =
                 settings.templates().stream().map(NodeSettings.Template::input).toList();

@@ -21,9 +21,9 @@ import org.bolabaden.outrider.registry.yaml.Schema;
 import org.bolabaden.outrider.registry.yaml.TableSchema;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Describes the keys of a service that say what the edge does for it. */
+/** Describes the keys of a service that say what the proxy does for it. */
 final class SiteSchema {
-    /** A host name, or a pattern of them. */
+    /** A host name, or a pattern with wildcards. */
     static final ScalarSchema<String> HOST = ScalarSchema.text(
                     "the name of an http service",
                     "a host name such as bolabaden.org",
@@ -33,7 +33,8 @@ final class SiteSchema {
                             "^[*A-Za-z0-9\\u0080-\\uffff]([*A-Za-z0-9._\\u0080-\\uffff-]{0,251}[*A-Za-z0-9_\\u0080-\\uffff])?\\.?$"))
             .onlyIf(name -> Character.isLetterOrDigit(HostPattern.sample(name).charAt(0)) && name.indexOf(':') < 0);
 
-    // No character that a URL encodes, or a proxy's configuration takes for its own; no part of dots alone.
+    // A path may have no character that a URL encodes or that is syntax in a proxy's configuration, and no segment of
+    // only dots.
     private static final String PATH = "(?!.*//)(?!.*/\\.+(/|$))/[A-Za-z0-9._~@:=+/-]{0,255}";
     private static final Schema<List<Located<String>>> SOME_HOSTS =
             new ListSchema<>(HOST.located(), 1, "a list of at least one host name");
@@ -111,7 +112,8 @@ final class SiteSchema {
             new ListSchema<>(LimitedSchema.file(FilePaths.PLAIN_FORM), 1, "a list of files, such as [503.html]"),
             "Files that replace HAProxy's error pages, named by their status, such as 503.html. HAProxy only.");
 
-    // Those that HAProxy makes. And no other file of this node can be published so.
+    // An error page must be named after a status that HAProxy generates. This also keeps a registry from publishing any
+    // other file of the node.
     private static final String ERROR_PAGE = "(40[013458]|413|429|50[0-4])[.](html|http)";
 
     private static final Key<String> RESOLVER =
@@ -170,14 +172,14 @@ final class SiteSchema {
                 : HOST.parse(text).filter(host -> !host.contains("*")).map(NodeLookup::lower);
     }
 
-    /** The paths of a service; none: all. */
+    /** Returns the paths of a service. An empty list means all paths. */
     static List<String> paths(Values keys) {
         return keys.list(PATHS).contains("")
                 ? List.of()
                 : keys.list(PATHS).stream().distinct().toList();
     }
 
-    /** What is written. */
+    /** Builds the site settings from a service's keys. */
     static Site of(Values keys, NodeLookup lookup) {
         Values https = keys.get(HTTPS).orElse(Values.NONE);
         Site site = new Site(
@@ -206,7 +208,7 @@ final class SiteSchema {
         return site.equals(Site.PLAIN) ? Site.PLAIN : site;
     }
 
-    /** Tells of keys that do not go together. */
+    /** Reports keys of a service that do not go together. */
     static void verify(Service service, Values keys, Problems problems) {
         BiConsumer<Key<?>, String> refuse = (key, why) -> keys.located(key).ifPresent(at -> problems.add(at, why));
         Site site = service.site();

@@ -2,7 +2,7 @@ package org.bolabaden.outrider.registry.load;
 
 import java.util.regex.Pattern;
 
-/** The names that Syncthing and rsync give to what is not a file of the user's. */
+/** Recognises the temporary files and conflict copies of Syncthing and rsync by their names. */
 final class SyncTempFiles {
     private static final String CONFLICT = ".sync-conflict-";
     // Syncthing: ".syncthing.NAME.tmp", on Windows "~syncthing~NAME.tmp". rsync: ".NAME.XXXXXX".
@@ -11,12 +11,12 @@ final class SyncTempFiles {
 
     private SyncTempFiles() {}
 
-    /** Whether Syncthing set it aside, because two nodes changed the same file. */
+    /** Returns whether the file is a conflict copy, which Syncthing makes when two nodes change the same file. */
     static boolean isConflict(String name) {
         return name.contains(CONFLICT);
     }
 
-    /** Whether it is no file of its own: set aside, or on its way. */
+    /** Returns whether the file is a conflict copy or an unfinished transfer, and so not part of the registry. */
     static boolean isPassing(String name) {
         return isConflict(name) || UNFINISHED.matcher(name).matches();
     }

@@ -28,7 +28,7 @@ import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Schema;
 import org.bolabaden.outrider.registry.yaml.Yaml.Scalar;
 
-/** Describes where the messages of {@code notify:} go, one form a kind. */
+/** Describes the targets of {@code notify:}, with one schema for each kind. */
 final class TargetSchemas {
     private static final int IMPLICIT_TLS_PORT = 465;
     private static final Set<String> OURS =

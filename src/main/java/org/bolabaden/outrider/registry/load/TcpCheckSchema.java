@@ -7,7 +7,7 @@ import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.ScalarSchema;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Describes what a check over TCP has. */
+/** Describes the keys of a TCP check. */
 final class TcpCheckSchema implements CheckKind {
     private static final Key<EscapedBytes> SEND = Key.optional(
             "send",
@@ -16,7 +16,7 @@ final class TcpCheckSchema implements CheckKind {
                             ExpectSchema.BYTES,
                             EscapedBytes::parse,
                             schema -> schema.put("minLength", 1).put("maxLength", 4 * EscapedBytes.MOST))
-                    // People log in with it.
+                    // The text is never shown, because users put passwords into it.
                     .neverShown(),
             "What to send first, with \\r, \\n, \\t and \\xHH. Without expect, any answer passes.");
 

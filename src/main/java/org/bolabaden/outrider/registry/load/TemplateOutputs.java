@@ -14,14 +14,14 @@ import org.bolabaden.outrider.registry.yaml.Yaml;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees to it that no two templates write one file, where each would undo the other's work and reload a proxy for it, and
- * that none writes what the user wrote.
+ * Checks that no two templates write the same file, where each would undo the other's work and reload a proxy, and that
+ * none overwrites a file of the user's.
  */
 final class TemplateOutputs {
     private TemplateOutputs() {}
 
     /**
-     * Tells every second template of a file, and every one that would overwrite a file that is read.
+     * Reports each template whose output an earlier template also writes, or Outrider reads.
      *
      * @param watcher watcher.yaml as written
      * @param directory what relative paths are relative to
@@ -46,7 +46,10 @@ final class TemplateOutputs {
         }
     }
 
-    /** watcher.yaml, the registry and the user's templates; what the registry includes is not known here. */
+    /**
+     * Returns the files that Outrider reads: watcher.yaml, the registry and the user's templates. The registry's
+     * includes are not known here.
+     */
     private static Set<Path> read(Yaml watcher, List<Yaml> templates, Path directory) {
         Path source = path(watcher, "source").map(Located::value).orElse(Path.of("services.yaml"));
         Stream<Path> inputs = templates.stream()

@@ -7,7 +7,7 @@ import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.Problems;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Describes what a check of a TLS handshake has. */
+/** Describes the keys of a check of a TLS handshake. */
 final class TlsCheckSchema implements CheckKind {
     private static final Key<Duration> MIN_VALIDITY = Key.optional(
             "min_validity",

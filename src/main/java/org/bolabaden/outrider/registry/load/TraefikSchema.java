@@ -54,7 +54,7 @@ final class TraefikSchema {
                     "http:// with a host and perhaps a port, such as http://127.0.0.1:8080, without user, query"
                             + " or fragment"),
             "The URL of Traefik's API, which shows its release and your other routers, so that none of their logins is bypassed. Default: where metrics are.");
-    /** A middleware of Traefik's, as its routers name it. */
+    /** The name of a Traefik middleware, as routers refer to it. */
     static final ScalarSchema<String> MIDDLEWARE = Scalars.matching(
             "a middleware",
             "its name with its provider, such as auth@file",

@@ -14,9 +14,12 @@ import org.bolabaden.outrider.registry.yaml.Key;
 import org.bolabaden.outrider.registry.yaml.MappingSchema;
 import org.bolabaden.outrider.registry.yaml.Values;
 
-/** Describes what is spoken to a service's backends. Traffic and check speak the same, whichever of them it is written for. */
+/**
+ * Describes the protocol for a service's backends. Traffic and checks use the same protocol, whichever of them it is
+ * configured for.
+ */
 final class WireSchema {
-    /** With and without TLS, HTTP/1.1 and HTTP/2. */
+    /** The protocols for backends: HTTP/1.1 and HTTP/2, each with and without TLS. */
     enum Protocol {
         HTTP,
         HTTPS,
@@ -60,7 +63,7 @@ final class WireSchema {
 
     private WireSchema() {}
 
-    /** What is spoken to the backends of a service that is checked so. */
+    /** Returns the protocol for a service's backends. What is not configured is taken from the service's check. */
     static WireProtocol of(RawService service, Check check) {
         Values keys = service.keys();
         Optional<Protocol> written = keys.get(PROTOCOL);
@@ -69,13 +72,16 @@ final class WireSchema {
                         .orElseGet(() -> checkedByTls(service, check).isPresent()),
                 keys.get(TLS).orElse(Values.NONE).value(VERIFY),
                 written.map(Protocol::isHttp2)
-                        .orElseGet(() -> telling(service, check).anyMatch(Check::speaksHttp2)),
+                        .orElseGet(() -> checksOfTrafficPort(service, check).anyMatch(Check::speaksHttp2)),
                 keys.get(SEND_PROXY).orElse(0),
                 keys.list(SiteSchema.HOSTS).stream().findFirst().map(host -> HostPattern.sample(host.value())));
         return wire.equals(WireProtocol.PLAIN) ? WireProtocol.PLAIN : wire;
     }
 
-    /** How certificates are verified: as is written, else as the check does, else by the name that visitors ask for. */
+    /**
+     * Returns how the backends' certificates are verified: as configured, else as the check does, else by the name that
+     * clients ask for.
+     */
     static UpstreamTls tls(RawService service, Check check, WireProtocol wire) {
         Values written = service.keys().get(TLS).orElse(Values.NONE);
         boolean direct = wire.tls()
@@ -94,13 +100,16 @@ final class WireSchema {
     }
 
     private static Optional<Check> checkedByTls(RawService service, Check check) {
-        return telling(service, check)
+        return checksOfTrafficPort(service, check)
                 .filter(one -> one.tls().filter(CheckTls::wanted).isPresent())
                 .findFirst();
     }
 
-    /** The checks that show what the port of the traffic speaks. What a tcp service speaks is its clients' matter. */
-    private static Stream<Check> telling(RawService service, Check check) {
+    /**
+     * Returns the checks that go to the traffic's port, and so show its protocol. A tcp service has none, because its
+     * clients choose the protocol.
+     */
+    private static Stream<Check> checksOfTrafficPort(RawService service, Check check) {
         return (check instanceof Check.Several several ? several.parts().stream() : Stream.of(check))
                 .filter(one ->
                         service.section() == Section.HTTP && !one.common().elsewhere());

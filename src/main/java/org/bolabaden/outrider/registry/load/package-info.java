@@ -1,6 +1,6 @@
 /**
- * The user's files into values: what each key of services.yaml, watcher.yaml and distribution.yaml may be, what is inherited, what
- * must be unique, and what an operator should know although it is no mistake.
+ * Turns the user's files into values. It defines the keys of services.yaml, watcher.yaml and distribution.yaml, what is
+ * inherited and what must be unique, and warns of settings that are valid but doubtful.
  */
 @NullMarked
 package org.bolabaden.outrider.registry.load;

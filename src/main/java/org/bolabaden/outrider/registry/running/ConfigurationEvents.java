@@ -12,7 +12,9 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.load.OwnPortWarning;
 import org.bolabaden.outrider.registry.yaml.ConfigurationError;
 
-/** Says what becomes of the files: each fault once, and its end. Not for several threads, but for {@link #error}. */
+/**
+ * Emits the events about loading the configuration: each fault once, and its end. Only {@link #error} is thread-safe.
+ */
 final class ConfigurationEvents {
     private final EventSink events;
     private String fault = "";
@@ -23,16 +25,16 @@ final class ConfigurationEvents {
         this.events = events;
     }
 
-    /** Why what runs is not what the files say; empty: it is. */
+    /** Returns why the registry in force differs from the files, or empty if it does not. */
     Optional<String> error() {
         return error;
     }
 
     /**
-     * The files take effect.
+     * Reports that the files have taken effect.
      *
-     * @param before what ran until now; empty: this is a start
-     * @param changed whether they say something else than before
+     * @param before the registry in force until now; empty at the start
+     * @param changed whether the configuration differs from the previous one
      */
     void taken(Optional<Registry> before, Registry now, boolean changed) {
         boolean was = error.isPresent();
@@ -57,10 +59,10 @@ final class ConfigurationEvents {
     }
 
     /**
-     * Something that ran before serves.
+     * Reports that an earlier registry stays in force.
      *
-     * @param pinned what an operator rolled back to
-     * @param before what ran until now; empty: this is a start
+     * @param pinned the registry that an operator rolled back to
+     * @param before the registry in force until now; empty at the start
      */
     void stay(
             RegistryDecision.Stay stay,
@@ -131,10 +133,10 @@ final class ConfigurationEvents {
     }
 
     /**
-     * Some settings are read once.
+     * Warns if a setting has changed that is read only at the start.
      *
-     * @param startedWith what is in force of them
-     * @param before what was last read
+     * @param startedWith the settings that the sidecar started with
+     * @param before the settings that were read last time
      */
     void settings(NodeSettings startedWith, NodeSettings before, NodeSettings now) {
         if (differ(before, now) && differ(startedWith, now)) {

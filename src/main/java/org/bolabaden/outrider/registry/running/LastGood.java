@@ -5,12 +5,12 @@ import java.time.temporal.ChronoUnit;
 import org.bolabaden.outrider.registry.Registry;
 
 /**
- * A registry that ran, or runs.
+ * A registry that is or was in force.
  *
  * @param since when it took effect
  */
 public record LastGood(Registry registry, Instant since) {
-    /** {@code 0123456789ab of 2026-01-31T12:00:00Z}. */
+    /** Returns the version and the time, such as {@code 0123456789ab of 2026-01-31T12:00:00Z}. */
     @Override
     public String toString() {
         return registry.version() + " of " + since.truncatedTo(ChronoUnit.SECONDS);

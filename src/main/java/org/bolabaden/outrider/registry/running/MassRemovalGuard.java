@@ -11,12 +11,11 @@ import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * Tells a registry that lost most of itself from one that changed.
+ * Tells a registry that has accidentally lost most of its content from one that was edited.
  *
- * <p>A file that was cut short, an include that matches nothing any more or a directory that is not mounted is valid YAML
- * all the same. What gives it away is that more than half of what runs is gone and nothing has come instead: services, or
- * backends, counted each for themselves. Renaming everything keeps the number and passes; half of two is not more than
- * half and passes.
+ * <p>A truncated file, an include that no longer matches, or an unmounted directory still gives valid YAML. The sign of
+ * such an accident is that more than half of the services, or of the backends, are gone and their number has fallen.
+ * Renaming everything keeps the number and passes. Removing one of two is not more than half, and passes too.
  */
 public final class MassRemovalGuard {
     private static final int MOST_NAMED = 5;
@@ -24,12 +23,12 @@ public final class MassRemovalGuard {
     private MassRemovalGuard() {}
 
     /**
-     * What would be lost.
+     * The services and backends that a new registry would remove.
      *
      * @param services the services that would be gone
-     * @param ofServices how many run now
+     * @param ofServices the number of services in force now
      * @param backends the backends that would be gone
-     * @param ofBackends how many run now
+     * @param ofBackends the number of backends in force now
      */
     public record Loss(List<ServiceName> services, int ofServices, List<BackendId> backends, int ofBackends) {
         public Loss {
@@ -37,7 +36,7 @@ public final class MassRemovalGuard {
             backends = List.copyOf(backends);
         }
 
-        /** {@code 2 of 3 services (mail, redis-main) and 5 of 8 backends (mail/node1:25, …)}. */
+        /** Returns a text such as {@code 2 of 3 services (mail, redis-main) and 5 of 8 backends (mail/node1:25, …)}. */
         @Override
         public String toString() {
             return some(services, ofServices, "services") + " and " + some(backends, ofBackends, "backends");
@@ -50,7 +49,7 @@ public final class MassRemovalGuard {
         }
     }
 
-    /** The loss, when it is too large to be believed; empty: the change may take effect. */
+    /** Returns the loss if it is too large to be intended, or empty if the change may take effect. */
     public static Optional<Loss> suspect(Registry before, Registry after) {
         Set<BackendId> had = ids(before);
         Set<BackendId> has = ids(after);

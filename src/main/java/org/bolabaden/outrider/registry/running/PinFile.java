@@ -10,16 +10,16 @@ import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.files.JsonFile;
 
 /**
- * What {@code pinned.json} says: the operator's wish to run an older generation.
+ * The content of {@code pinned.json}, which records an operator's rollback to an older generation.
  *
- * @param generation its number
- * @param overrides the version of the files that it stands in for
+ * @param generation the number of that generation
+ * @param overrides the version of the files that the generation replaces
  */
 record PinFile(int generation, String overrides) {
     /**
-     * Reads it; empty when there is none.
+     * Reads the file, and returns empty if it does not exist.
      *
-     * @throws IOException when it cannot be read, or says nothing of use
+     * @throws IOException when it cannot be read, or lacks a field
      */
     static Optional<PinFile> read(Path file) throws IOException {
         JsonNode root;

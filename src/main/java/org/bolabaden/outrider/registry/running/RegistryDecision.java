@@ -8,36 +8,36 @@ import org.bolabaden.outrider.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 
 /**
- * Whether what the files say may take effect. In every other case something that ran before stays: the generation that an
- * operator pinned, else what runs, else (at a start) the newest one on disk.
+ * The decision whether the files may take effect. If they may not, an earlier registry stays: the generation that an
+ * operator pinned, else the one in force, else (at a start) the newest one on disk.
  */
 sealed interface RegistryDecision {
-    /** What the files say at one moment, with this node's settings. */
+    /** The result of reading the files once, with this node's settings. */
     sealed interface Reading {
         NodeSettings settings();
 
-        /** A registry without a mistake. */
+        /** The files were read without a mistake. */
         record Good(NodeSettings settings, LoadedRegistry loaded) implements Reading {}
 
-        /** Mistakes; the settings are the last good ones. */
+        /** The files have mistakes. The settings are the last valid ones. */
         record Broken(NodeSettings settings, ConfigurationException mistakes) implements Reading {}
     }
 
     /** The files take effect, and a rollback is over. */
     record Take(Reading.Good reading) implements RegistryDecision {}
 
-    /** Something that ran before serves. */
+    /** An earlier registry stays in force instead of the files. */
     sealed interface Stay extends RegistryDecision {
         LastGood stays();
     }
 
-    /** The files say what an operator rolled back from. */
+    /** The files still have the version that an operator rolled back from. */
     record RolledBack(LastGood stays) implements Stay {}
 
     /**
-     * The files would take away too much.
+     * The files are held back, because they would remove too many services or backends.
      *
-     * @param version the files'
+     * @param version the version of the files
      */
     record Hold(LastGood stays, String version, MassRemovalGuard.Loss loss) implements Stay {}
 
@@ -45,12 +45,12 @@ sealed interface RegistryDecision {
     record Reject(LastGood stays, ConfigurationException mistakes) implements Stay {}
 
     /**
-     * Decides.
+     * Decides whether the files take effect.
      *
-     * @param pinned what an operator rolled back to
-     * @param before what ran before, asked for only when it matters
-     * @param force whether a large loss is meant
-     * @throws ConfigurationException when the files have mistakes and nothing ran before
+     * @param pinned the registry that an operator rolled back to
+     * @param before supplies the previous registry, and is called only if that is needed
+     * @param force whether a large loss is intended
+     * @throws ConfigurationException when the files have mistakes and there is no previous registry
      */
     static RegistryDecision of(
             Reading reading, Optional<PinnedRegistry> pinned, Supplier<Optional<LastGood>> before, boolean force)

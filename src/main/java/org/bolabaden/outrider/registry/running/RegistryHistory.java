@@ -20,12 +20,13 @@ import org.bolabaden.outrider.registry.running.SavedRegistryStore.Stored;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 
 /**
- * The registries that took effect, kept on disk: what a start with broken files falls back on, and what an operator rolls
- * back to.
+ * Saves the registries that took effect on disk, as numbered generations. A start with broken files falls back on them,
+ * and an operator can roll back to them.
  *
- * <p>It remembers nothing between calls but what it complained about: another process may pin a generation at any time. A
- * generation belongs to the configuration directory that it was loaded from, so that a sidecar never serves what
- * another one on the same machine, with the same {@code state_dir}, was told. One process at a time may {@link #keep}.
+ * <p>The class caches nothing from the disk, because another process may pin a generation at any time; it remembers
+ * only its warnings and a failed write. A generation belongs to the configuration directory that it was loaded from, so
+ * a sidecar never serves the registry of another one that shares its {@code state_dir}. Only one process at a time may
+ * call {@link #keep}.
  */
 public final class RegistryHistory {
     /** How many generations are kept, the one that runs included. */
@@ -39,19 +40,19 @@ public final class RegistryHistory {
     private final ConfigurationDirectory files;
     private final SavedRegistryStore store;
     private final EventSink events;
-    private final Map<String, String> complaints = new ConcurrentHashMap<>();
-    // Of whoever keeps.
-    private Optional<Unkept> unkept = Optional.empty();
+    private final Map<String, String> lastWarnings = new ConcurrentHashMap<>();
+    // The registry whose write failed. Only the thread that calls keep uses this field.
+    private Optional<Unkept> unsaved = Optional.empty();
 
-    /** What took effect, and the disk did not take. */
+    /** A registry that took effect but could not be written to disk. */
     private record Unkept(LoadedRegistry loaded, Instant since) {}
 
     /**
-     * Names the directory; nothing is read or written yet.
+     * Creates the history without reading or writing anything.
      *
-     * @param files load what is kept
+     * @param files loads the saved generations
      * @param stateDir {@link NodeSettings#stateDir}; the history is its subdirectory {@code registry}
-     * @param events hears, once for each fault, of {@code state_not_written} and {@code state_unreadable}
+     * @param events gets {@code state_not_written} and {@code state_unreadable}, once for each fault
      */
     public RegistryHistory(ConfigurationDirectory files, Path stateDir, EventSink events) {
         this.files = files;
@@ -59,40 +60,40 @@ public final class RegistryHistory {
         this.events = events;
     }
 
-    /** The file by which another process pins a generation: a change of it calls for a new load. */
+    /** Returns the file by which another process pins a generation. A change of this file requires a new load. */
     public Path pinFile() {
         return store.directory().resolve("pinned.json");
     }
 
     /**
-     * Keeps a registry that took effect, unless the newest generation is of its version, and forgets the oldest ones. A
-     * disk that refuses costs the memory and nothing else.
+     * Saves a registry that took effect, unless the newest generation has the same version, and deletes the oldest
+     * generations. If the write fails, only the saved copy is lost.
      */
     public void keep(LoadedRegistry loaded, Instant since) {
         try {
-            List<Stored> own = own();
+            List<Stored> own = ownGenerations();
             if (own.isEmpty()
                     || !own.getFirst().version().equals(loaded.registry().version())) {
                 store.add(loaded, since, files.location());
-                forget();
+                deleteOldest();
             }
-            unkept = Optional.empty();
-            if (complaints.remove(NOT_WRITTEN) != null) {
+            unsaved = Optional.empty();
+            if (lastWarnings.remove(NOT_WRITTEN) != null) {
                 events.emit(Event.info("state_written")
                         .reason(store.directory() + ": the disk takes it again, and has what runs"));
             }
         } catch (IOException refused) {
-            unkept = Optional.of(new Unkept(loaded, since));
-            complain(NOT_WRITTEN, refused, "a start with broken files does not have this registry to fall back on");
+            unsaved = Optional.of(new Unkept(loaded, since));
+            warn(NOT_WRITTEN, refused, "a start with broken files does not have this registry to fall back on");
         }
     }
 
-    /** Keeps what the disk refused, if it did; called as {@link #keep} is. */
+    /** Saves the registry again if its last write failed. The same rules for callers apply as for {@link #keep}. */
     public void retryFailedWrite() {
-        unkept.ifPresent(missing -> keep(missing.loaded(), missing.since()));
+        unsaved.ifPresent(missing -> keep(missing.loaded(), missing.since()));
     }
 
-    /** What is kept, the newest first; empty when nothing is, or when it cannot be read. */
+    /** Returns the saved generations, the newest first. The list is empty if there are none or they cannot be read. */
     public List<SavedRegistry> generations() {
         List<Stored> own = readable();
         int pinned = pin().map(pin -> indexOf(own, pin)).orElse(-1);
@@ -102,9 +103,9 @@ public final class RegistryHistory {
     }
 
     /**
-     * The newest generation that can still be loaded.
+     * Returns the newest generation that can still be loaded.
      *
-     * @param settings say who this node is
+     * @param settings tell which node this is
      */
     public Optional<LastGood> newest(NodeSettings settings) {
         return readable().stream()
@@ -112,7 +113,7 @@ public final class RegistryHistory {
                 .findFirst();
     }
 
-    /** The generation that was rolled back to, while one is. */
+    /** Returns the pinned generation while a rollback is in force. */
     public Optional<PinnedRegistry> pinned(NodeSettings settings) {
         return pin().flatMap(pin -> find(pin)
                 .flatMap(stored -> load(stored, settings))
@@ -125,18 +126,18 @@ public final class RegistryHistory {
                 .findFirst();
         if (found.isEmpty()) {
             IOException gone = new IOException("the pinned generation " + pin.generation() + " is not there");
-            complain(UNREADABLE, gone, LOST_PIN);
+            warn(UNREADABLE, gone, LOST_PIN);
         }
         return found;
     }
 
     /**
-     * Pins an older generation. The sidecar serves it within a second and until services.yaml changes, also over a
-     * restart; a rollback from a pinned one goes on from there.
+     * Pins an older generation. The sidecar serves it within a second and until services.yaml changes, even across a
+     * restart. A further rollback counts from the pinned generation.
      *
-     * @param steps how far back from the one that runs; 1 is the previous one
-     * @param settings say who this node is
-     * @return the one that is pinned now
+     * @param steps how many generations to go back from the one in force; 1 is the previous one
+     * @param settings tell which node this is
+     * @return the generation that is pinned now
      * @throws RollbackException when there is none that far back, it cannot be loaded any more, or the pin cannot be
      *     written; nothing is pinned then
      */
@@ -165,17 +166,17 @@ public final class RegistryHistory {
         return generation(target, true, true);
     }
 
-    /** Whether a rollback is written down, though it may be unreadable by now. */
+    /** Returns whether the pin file exists, even if it can no longer be read. */
     public boolean hasPin() {
         return Files.exists(pinFile());
     }
 
-    /** Ends a rollback, if there is one: the files count again. */
+    /** Ends a rollback, if there is one, so that the files take effect again. */
     public void unpin() {
         try {
             Files.deleteIfExists(pinFile());
         } catch (IOException refused) {
-            complain(NOT_WRITTEN, refused, "the rollback comes back when services.yaml is as it was then");
+            warn(NOT_WRITTEN, refused, "the rollback comes back when services.yaml is as it was then");
         }
     }
 
@@ -183,7 +184,7 @@ public final class RegistryHistory {
         try {
             return PinFile.read(pinFile());
         } catch (IOException damaged) {
-            complain(UNREADABLE, damaged, LOST_PIN);
+            warn(UNREADABLE, damaged, LOST_PIN);
             return Optional.empty();
         }
     }
@@ -194,29 +195,29 @@ public final class RegistryHistory {
             if (registry.version().equals(stored.version())) {
                 return Optional.of(new LastGood(registry, stored.since()));
             }
-            complain(UNREADABLE, new IOException(stored.at() + " was changed"), "passing over it");
+            warn(UNREADABLE, new IOException(stored.at() + " was changed"), "passing over it");
         } catch (ConfigurationException damaged) {
-            complain(UNREADABLE, new IOException(damaged.getMessage()), "passing over it");
+            warn(UNREADABLE, new IOException(damaged.getMessage()), "passing over it");
         }
         return Optional.empty();
     }
 
     private List<Stored> readable() {
         try {
-            return own();
+            return ownGenerations();
         } catch (IOException unreadable) {
-            complain(UNREADABLE, unreadable, "going on without the registries that ran before");
+            warn(UNREADABLE, unreadable, "going on without the registries that ran before");
             return List.of();
         }
     }
 
-    private List<Stored> own() throws IOException {
+    private List<Stored> ownGenerations() throws IOException {
         return store.list().stream()
                 .filter(stored -> stored.configuration().equals(files.location()))
                 .toList();
     }
 
-    private void forget() throws IOException {
+    private void deleteOldest() throws IOException {
         List<Stored> all = new ArrayList<>(store.list());
         int pinned = pin().map(PinFile::generation).orElse(0);
         for (Stored old : all.subList(Math.min(KEPT, all.size()), all.size())) {
@@ -226,9 +227,9 @@ public final class RegistryHistory {
         }
     }
 
-    private void complain(String event, IOException fault, String consequence) {
+    private void warn(String event, IOException fault, String consequence) {
         String text = store.directory() + ": " + reason(fault) + "; " + consequence;
-        if (!text.equals(complaints.put(event, text))) {
+        if (!text.equals(lastWarnings.put(event, text))) {
             events.emit(Event.warn(event).reason(text));
         }
     }

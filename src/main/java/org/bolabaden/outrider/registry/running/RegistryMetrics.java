@@ -6,8 +6,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.bolabaden.outrider.observe.Version;
 
 /**
- * {@code outrider_build_info}, {@code outrider_registry_loads_total{result}}, {@code
- * outrider_registry_last_good_timestamp_seconds} and {@code outrider_registry_serving_last_good}.
+ * Registers the metrics {@code outrider_build_info}, {@code outrider_registry_loads_total{result}},
+ * {@code outrider_registry_last_good_timestamp_seconds} and {@code outrider_registry_serving_last_good}.
  */
 public final class RegistryMetrics {
     private RegistryMetrics() {}

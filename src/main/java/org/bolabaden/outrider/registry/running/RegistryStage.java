@@ -22,8 +22,9 @@ import org.bolabaden.outrider.registry.running.RegistryDecision.Reading;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 
 /**
- * Keeps the registry that runs: the last one that could take effect. It reads the files, has {@link RegistryDecision}
- * decide, and does that; {@link RegistryHistory} remembers, {@link ConfigurationEvents} tells.
+ * Holds the registry in force, which is the last one that could take effect. It reads the files and carries out the
+ * {@link RegistryDecision}. {@link RegistryHistory} saves the registries, and {@link ConfigurationEvents} reports what
+ * happened.
  */
 public final class RegistryStage {
     private final ConfigurationDirectory files;
@@ -40,15 +41,16 @@ public final class RegistryStage {
     private volatile boolean holding;
 
     /**
-     * What it begins with.
+     * The inputs for the first load.
      *
-     * @param read the registry, if it was read already by those settings
-     * @param force whether to take the files however much of what ran before they take away
+     * @param read the registry, if it has already been read with these settings
+     * @param force whether to accept the files however much of the previous registry they remove
      */
     public record Start(NodeSettings settings, Optional<LoadedRegistry> read, boolean force) {}
 
     /**
-     * Loads for the first time. Files that cannot be used are no reason not to start while the history has what ran before.
+     * Loads the registry for the first time. Unusable files do not prevent the start if the history has an earlier
+     * registry.
      *
      * @throws ConfigurationException when services.yaml has a mistake, with nothing to fall back on
      */
@@ -59,9 +61,9 @@ public final class RegistryStage {
     }
 
     /**
-     * The same.
+     * Loads the registry for the first time, with a given executor for the history.
      *
-     * @param disk runs what writes the history, one after the other
+     * @param disk runs the writes of the history, one after the other
      */
     public RegistryStage(
             ConfigurationDirectory files,
@@ -86,8 +88,8 @@ public final class RegistryStage {
     /**
      * Reads the files again.
      *
-     * @param force whether to take them however much of what runs they take away
-     * @return what runs from now on; empty: nothing changed
+     * @param force whether to accept them however much of the current registry they remove
+     * @return the new configuration, or empty if nothing changed
      */
     public synchronized Optional<Configuration> reload(boolean force) {
         Configuration before = running;
@@ -106,7 +108,7 @@ public final class RegistryStage {
         }
     }
 
-    /** Whether the files lack so much of what runs that they are not taken. */
+    /** Returns whether the files are held back because they would remove too much of the current registry. */
     public boolean isHeld() {
         return holding;
     }
@@ -131,7 +133,8 @@ public final class RegistryStage {
         Optional<String> newest = history.generations().stream().findFirst().map(SavedRegistry::version);
         boolean same = reading instanceof Reading.Good good
                 && newest.equals(Optional.of(good.loaded().registry().version()));
-        // Reading a large registry twice would double the time to the first check.
+        // The saved copy of the same version is not loaded: reading a large registry twice would double the time to the
+        // first check.
         return same ? Optional.empty() : history.newest(reading.settings());
     }
 
@@ -159,7 +162,10 @@ public final class RegistryStage {
         };
     }
 
-    /** A pin that cannot be read any more is no reason to serve what an operator rolled back from. */
+    /**
+     * Returns the pinned registry. If the pin can no longer be read, the last one stays, so that the files which an
+     * operator rolled back from are not served.
+     */
     private Optional<PinnedRegistry> pinned(NodeSettings settings) {
         lastPinned = history.pinned(settings).or(() -> history.hasPin() ? lastPinned : Optional.empty());
         return lastPinned;
@@ -177,12 +183,13 @@ public final class RegistryStage {
         return new Configuration(reading.settings(), registry, since);
     }
 
-    /** Writes what the disk refused, if it did. */
+    /** Saves the registry again if its last write to disk failed. */
     public void retryFailedWrite() {
         disk.execute(history::retryFailedWrite);
     }
 
-    // A hundred files, each flushed to the disk, take some 400 ms: the registry must not wait for that to take effect.
+    // The history has its own thread: flushing a hundred files takes about 400 ms, and a new registry must not wait for
+    // that.
     private static Executor historyThread() {
         ThreadPoolExecutor one = new ThreadPoolExecutor(
                 1,
@@ -210,12 +217,15 @@ public final class RegistryStage {
         return running;
     }
 
-    /** Why what runs is not what the files say: their mistakes, what is held, a rollback; empty: it is. */
+    /**
+     * Returns why the registry in force differs from the files: mistakes, a mass removal or a rollback. It is empty if
+     * they agree.
+     */
     public Optional<String> error() {
         return notices.error();
     }
 
-    /** Files and directories of which a change calls for a {@link #reload}. */
+    /** Returns the files and directories whose change requires a {@link #reload}. */
     public Set<Path> watched() {
         Set<Path> all = new TreeSet<>(files.watched());
         all.add(history.pinFile());

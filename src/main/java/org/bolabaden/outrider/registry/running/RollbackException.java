@@ -1,10 +1,9 @@
 package org.bolabaden.outrider.registry.running;
 
-/** Thrown when a rollback is not possible; its message is one line for the one who asked. */
+/** Thrown when a rollback is not possible. The message is one line for the operator. */
 public final class RollbackException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Creates it. */
     public RollbackException(String message) {
         super(message);
     }

@@ -30,15 +30,15 @@ record SavedRegistryStore(Path directory) {
     private static final String UNFINISHED = ".unfinished-";
 
     /**
-     * One of them.
+     * One saved generation.
      *
      * @param at its directory
-     * @param configuration the configuration directory that it was loaded from, absolute
-     * @param source the file in it to begin with
+     * @param configuration the absolute path of the configuration directory that it was loaded from
+     * @param source the name of its first file
      */
     record Stored(Path at, int number, String version, Instant since, String configuration, String source) {}
 
-    /** All of them, the newest first; what is no generation is left out. */
+    /** Returns all generations, the newest first. Directories that are not generations are skipped. */
     List<Stored> list() throws IOException {
         List<Stored> found = new ArrayList<>();
         for (Path child : children()) {
@@ -50,7 +50,7 @@ record SavedRegistryStore(Path directory) {
         return found;
     }
 
-    /** Writes the next one; it is on the disk when this returns. */
+    /** Saves a registry as the next generation, which is flushed to disk before this method returns. */
     void add(LoadedRegistry loaded, Instant since, String configuration) throws IOException {
         if (loaded.contents().containsKey(Origin.DESCRIPTION)) {
             throw new IOException("a file of the registry has our own name " + Origin.DESCRIPTION + ", rename it");
@@ -81,7 +81,7 @@ record SavedRegistryStore(Path directory) {
             AtomicFile.replace(copy, file.getValue());
         }
         AtomicFile.replace(next.resolve(Origin.DESCRIPTION), description);
-        // A file is safe only when the directories that name it are.
+        // A file survives a crash only if the directories that lead to it are flushed too.
         DirectoryListing.tree(next).stream().filter(Files::isDirectory).forEach(DurableDirectory::flush);
     }
 
@@ -108,12 +108,13 @@ record SavedRegistryStore(Path directory) {
                     description.path("configuration").asText(),
                     description.path("source").asText()));
         } catch (IOException | DateTimeException noGeneration) {
-            // Not made by us, or damaged: it cannot be served, and the next older one can.
+            // The directory is damaged or is not Outrider's. It is skipped, so that the next older generation can be
+            // served.
             return Optional.empty();
         }
     }
 
-    // Also past damaged ones, so that no number is used twice.
+    // Damaged generations count too, so that no number is used twice.
     private int nextNumber() throws IOException {
         return 1
                 + children().stream()

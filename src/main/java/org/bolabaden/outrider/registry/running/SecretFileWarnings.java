@@ -15,13 +15,13 @@ import org.bolabaden.outrider.secret.SecretDoubts;
 import org.bolabaden.outrider.secret.SecretFile;
 
 /**
- * Tells of secrets that anybody on this machine can read, and of tokens that can be guessed; each file once, until it is
- * better.
+ * Warns of secret files that every user of this machine can read, and of tokens that can be guessed. Each file is
+ * reported once, until it is fixed.
  */
 public final class SecretFileWarnings implements Stage {
     private final Path stateDirectory;
     private final EventSink events;
-    private Set<Path> told = Set.of();
+    private Set<Path> reported = Set.of();
     private Set<String> guessable = Set.of();
 
     public SecretFileWarnings(Path stateDirectory, EventSink events) {
@@ -29,7 +29,7 @@ public final class SecretFileWarnings implements Stage {
         this.events = events;
     }
 
-    /** Closes what is kept in the state directory to others, and tells of what stays open to everybody. */
+    /** Makes the files in the state directory private, and warns if some remain readable by all users. */
     @Override
     public void start() {
         PrivateFiles.closeState(stateDirectory)
@@ -40,7 +40,7 @@ public final class SecretFileWarnings implements Stage {
                                 + " change that; expected chmod -R go-rwx")));
     }
 
-    /** Looks at all that the files name now. */
+    /** Checks all secret files that the configuration names now. */
     @Override
     public synchronized void configure(Configuration running) {
         Map<String, Path> paths = SecretPaths.of(running.settings(), running.registry());
@@ -48,7 +48,7 @@ public final class SecretFileWarnings implements Stage {
         paths.forEach((setting, file) -> {
             if (SecretFile.isExposed(file)) {
                 exposed.add(file);
-                if (!told.contains(file)) {
+                if (!reported.contains(file)) {
                     events.emit(Event.warn("secret_exposed")
                             .reason(setting + ": " + file
                                     + " can be read by everybody on this machine; it is used all the"
@@ -56,11 +56,11 @@ public final class SecretFileWarnings implements Stage {
                 }
             }
         });
-        told = Set.copyOf(exposed);
-        lookForShort(paths);
+        reported = Set.copyOf(exposed);
+        warnOfGuessable(paths);
     }
 
-    private void lookForShort(Map<String, Path> paths) {
+    private void warnOfGuessable(Map<String, Path> paths) {
         Set<String> found = new TreeSet<>();
         paths.forEach((setting, file) -> {
             try {
@@ -71,7 +71,7 @@ public final class SecretFileWarnings implements Stage {
                     }
                 });
             } catch (IOException unreadable) {
-                // Told by who needs it.
+                // The stage that needs the secret reports that it is unreadable.
                 return;
             }
         });

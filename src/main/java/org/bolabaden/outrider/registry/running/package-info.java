@@ -1,5 +1,6 @@
 /**
- * The registry in force: which reading of the files takes effect, what is kept of earlier ones, and the way back to them.
+ * The registry in force. This package decides whether the files take effect, saves earlier registries, and rolls back
+ * to them.
  */
 @NullMarked
 package org.bolabaden.outrider.registry.running;

@@ -9,25 +9,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Why a file cannot be read as YAML, and what to write instead, where the parser speaks of its grammar: the mistakes that people
- * make with spaces, quotes and what they copied.
+ * Explains why a file is not valid YAML and what to write instead, since the parser talks only of its grammar. It
+ * recognises common mistakes with spaces, quotes and copied text.
  *
- * @param lines up to the one in which reading it ended
- * @param column where, from 1
- * @param problem what the parser says
- * @param begun the line in which what it was reading began, from 1
- * @param what that was, in the parser's words; may be empty
- * @param keys whether a word is a key that our files have
+ * @param lines the file's lines, up to the one at which parsing failed
+ * @param column the column of the failure, from 1
+ * @param problem the parser's message
+ * @param begun the line, from 1, at which the construct being parsed began
+ * @param what the parser's name for that construct; may be empty
+ * @param keys tests whether a word is a key of Outrider's files
  */
 record BrokenYaml(List<String> lines, int column, String problem, int begun, String what, Predicate<String> keys) {
     private static final Pattern UNSEEN_SPACE = Pattern.compile("[\u00a0\u2007\u202f\u3000]");
     private static final Pattern WINDOWS_IN_QUOTES = Pattern.compile("\"[A-Za-z]:\\\\");
-    // Not an address or a URL, which may have a colon inside: "- node1:8080" is a backend.
+    // Matches a key without a space after its colon, but not an address or a URL: "- node1:8080" is a backend.
     private static final Pattern JOINED = Pattern.compile(
             "\\s*(?:- +(?![^:]*:[0-9]))?([A-Za-z_][A-Za-z0-9_-]*):(?!//)[^\\s:].*|.*[{,]\\s*([A-Za-z_][A-Za-z0-9_-]*):(?!//)[^\\s:].*");
     private static final Pattern SPECIAL = Pattern.compile("(?<=^|[\\s\\[{,])[*&@`%!][^\\s,\\]}]*");
 
-    /** What to say in the parser's place; empty: nothing better. */
+    /** Returns a better message than the parser's, or "" if there is none. */
     String remedy() {
         return Stream.<Supplier<Optional<String>>>of(
                         this::tab,
@@ -65,7 +65,8 @@ record BrokenYaml(List<String> lines, int column, String problem, int begun, Str
         if (line().startsWith("```")) {
             return Optional.of("this line is the code fence of a chat or a README, expected the file without it");
         }
-        // A key with one behind its colon is none, which shows some lines further down.
+        // All lines are searched: a no-break space after a colon hides the key, but the parser fails only some lines
+        // later.
         for (int at = 0; at < lines.size(); at++) {
             if (UNSEEN_SPACE.matcher(withoutComment(lines.get(at))).find()) {
                 return Optional.of("line " + (at + 1)
@@ -75,7 +76,10 @@ record BrokenYaml(List<String> lines, int column, String problem, int begun, Str
         return Optional.empty();
     }
 
-    /** A key with its value right behind the colon is a text that goes on in the next line, where the parser stumbles. */
+    /**
+     * Finds a key without a space after its colon. YAML reads it as a text that continues on the next line, where the
+     * parser then fails.
+     */
     private Optional<String> joined() {
         int seen = 0;
         for (int at = lines.size() - 1; at >= 0 && seen < 2; at--) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** Describes a command: a program and its arguments, word by word. */
 public final class CommandSchema {
-    // No system call takes one with a NUL.
+    // A word may not contain NUL, which no system call accepts.
     private static final ScalarSchema<String> WORD = ScalarSchema.text(
             "a word of a command",
             "text of 1 to 4096 characters",
@@ -15,9 +15,9 @@ public final class CommandSchema {
     private CommandSchema() {}
 
     /**
-     * The form.
+     * Returns the schema of a command.
      *
-     * @param example of such a command, as it is written
+     * @param example an example for error messages, as it would be written in the file
      */
     public static Schema<List<String>> such(String example) {
         return new ListSchema<>(WORD, 1, "a list of words such as " + example + ", because no shell splits them");

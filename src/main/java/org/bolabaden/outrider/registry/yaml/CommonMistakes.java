@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a value that is refused was meant to be, by the habits that people bring from editors, other systems and other
- * programs' files: each answer says what to write instead, or is empty.
+ * Guesses what a refused value was meant to be, from habits that users bring from editors, other systems and other
+ * programs. Each method returns what to write instead, or "" if it has no hint.
  */
 public final class CommonMistakes {
     private static final Pattern TYPOGRAPHIC = Pattern.compile("[\u2018\u2019\u201a\u201c\u201d\u201e\u00ab\u00bb]");
@@ -21,7 +21,7 @@ public final class CommonMistakes {
 
     private CommonMistakes() {}
 
-    /** Of any value. */
+    /** Returns a hint that can apply to any kind of value. */
     static String any(String text) {
         if (TYPOGRAPHIC.matcher(text).find()) {
             return "it has typographic quotes, as word processors set them: write \" or '";
@@ -36,7 +36,10 @@ public final class CommonMistakes {
         return COMMENT.matcher(text).matches() ? "a comment begins with a space and #" : "";
     }
 
-    /** Of a text where something with keys or a list belongs: a key without its colon is one with the lines below it. */
+    /**
+     * Returns a hint for a text found in place of a mapping or a list. YAML joins a key that lacks its colon with the
+     * lines below it.
+     */
     static String joined(String text, Predicate<String> keys) {
         Matcher key = BARE_KEY.matcher(text);
         return key.matches() && keys.test(key.group(1))
@@ -44,14 +47,14 @@ public final class CommonMistakes {
                 : copied(text);
     }
 
-    /** Of what came from a web page. */
+    /** Returns a hint for text that was copied from a web page with a no-break space. */
     static String copied(String text) {
         return UNSEEN_SPACE.matcher(text).find()
                 ? "it has a no-break space, as copying from a web page leaves it: type the space anew"
                 : "";
     }
 
-    /** Of a host. */
+    /** Returns a hint for a refused host. */
     public static String host(String text) {
         if (URL.matcher(text).matches()) {
             return "write the host alone and its port in 'port', or all of it as 'url' if that is meant";
@@ -63,7 +66,7 @@ public final class CommonMistakes {
         return with.matches() ? "write " + with.group(1) + " here, and " + with.group(2) + " as the port" : any(text);
     }
 
-    /** Of a duration. */
+    /** Returns a hint for a refused duration. */
     public static String duration(String text) {
         if (text.matches("[0-9]{1,9}")) {
             return "it has no unit: write " + text + "s for seconds, " + text + "ms for milliseconds";
@@ -71,14 +74,14 @@ public final class CommonMistakes {
         return text.matches("[0-9]*\\.[0-9]+[a-z]+") ? "write it without a fraction, as 1500ms for 1.5s" : any(text);
     }
 
-    /** Of an address with a port. */
+    /** Returns a hint for a refused host:port. */
     public static String endpoint(String text) {
         return text.matches("[*:]{0,2}[0-9]{1,5}")
                 ? "write which address, as 127.0.0.1:" + text.replaceAll("[*:]", "") + " for this machine alone"
                 : any(text);
     }
 
-    /** Of a file's path. */
+    /** Returns a hint for a refused file path. */
     public static String path(String text) {
         if (text.startsWith("~")) {
             return "no ~ is filled in: write the whole path, from / on";
@@ -88,7 +91,7 @@ public final class CommonMistakes {
                 : any(text);
     }
 
-    /** Whether it is a path that leads nowhere here: from a user's home, of Windows, or with a variable. */
+    /** Returns whether a path cannot work here, because it begins with ~, is a Windows path, or has a variable. */
     public static boolean isForeignPath(String text) {
         return text.startsWith("~")
                 || isOfWindows(text)

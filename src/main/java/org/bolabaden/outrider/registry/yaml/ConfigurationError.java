@@ -5,7 +5,7 @@ import java.nio.file.Path;
 /**
  * One mistake in a file that a user wrote.
  *
- * @param file where
+ * @param file the file that has the mistake
  * @param line counted from 1
  * @param column counted from 1
  * @param message what is wrong, and what was expected: one line, no secret
@@ -22,7 +22,7 @@ public record ConfigurationError(Path file, int line, int column, String message
         return byLine != 0 ? byLine : Integer.compare(column, other.column);
     }
 
-    /** {@code FILE:LINE:COLUMN: message}, as compilers print it and editors jump to. */
+    /** Returns {@code FILE:LINE:COLUMN: message}, the format that compilers print and editors can jump to. */
     @Override
     public String toString() {
         return file + ":" + line + ":" + column + ": " + message;

@@ -9,11 +9,7 @@ public final class ConfigurationException extends Exception {
 
     private final transient List<ConfigurationError> errors;
 
-    /**
-     * Creates it.
-     *
-     * @param errors at least one
-     */
+    /** Creates the exception from a list of at least one mistake. */
     public ConfigurationException(List<ConfigurationError> errors) {
         super(errors.stream().map(ConfigurationError::toString).collect(Collectors.joining("\n")));
         this.errors = errors.stream().sorted().toList();

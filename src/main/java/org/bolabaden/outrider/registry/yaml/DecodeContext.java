@@ -5,20 +5,20 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.observe.QuotableText;
 
 /**
- * How far a decoder has come: the keys from the root, who is told about mistakes, and what holds for the whole file.
+ * A decoder's position in a file.
  *
- * @param path {@code http.bolabaden.org.backends[1]}; empty at the root
- * @param problems takes the mistakes
- * @param file what holds for the whole file
+ * @param path the keys from the root, such as {@code http.bolabaden.org.backends[1]}; empty at the root
+ * @param problems collects the mistakes
+ * @param file the settings that apply to the whole file
  */
 public record DecodeContext(String path, Problems problems, FileContext file) {
-    // No key has them. Whether one is a name is looked at when there is something to tell: most registries are right,
-    // and large.
+    // BEGIN and END, which no key contains, mark a user-chosen key in a path. Whether the key is safe to show is
+    // decided only when a mistake is reported, because most registries are valid, and large.
     private static final char BEGIN = '\u0002';
     private static final char END = '\u0003';
     private static final Pattern CHOSEN = Pattern.compile(BEGIN + "([^" + END + "]*)" + END);
 
-    /** At the root. */
+    /** Creates the context for the root of a file. */
     public DecodeContext(Problems problems, FileContext file) {
         this("", problems, file);
     }
@@ -27,12 +27,15 @@ public record DecodeContext(String path, Problems problems, FileContext file) {
         return new DecodeContext(path.isEmpty() ? name : path + "." + name, problems, file);
     }
 
-    /** Below a key that the user chose, which may be something else than the name that belongs there. */
+    /**
+     * Returns the context below a key that the user chose. Such a key may not be a name at all, so it is marked for
+     * checking before it is shown.
+     */
     DecodeContext named(String name) {
         return key(BEGIN + name + END);
     }
 
-    /** The message, with those keys in it that are names. */
+    /** Returns the message for the user, in which a user-chosen key is shown only if it looks like a name. */
     static String shown(String message) {
         return message.indexOf(BEGIN) < 0
                 ? message
@@ -47,7 +50,7 @@ public record DecodeContext(String path, Problems problems, FileContext file) {
         problems.add(place, path.isEmpty() ? message : path + ": " + message);
     }
 
-    /** Says that the value is something else than what was expected. */
+    /** Reports that a value is of another kind than expected. */
     void unexpected(Yaml value, String expected) {
         if (value instanceof Yaml.Scalar scalar && scalar.type() == Yaml.Scalar.Type.VARIABLE) {
             variable(scalar, expected);
@@ -56,7 +59,8 @@ public record DecodeContext(String path, Problems problems, FileContext file) {
         String found =
                 switch (value) {
                     case Yaml.Scalar s when s.type() == Yaml.Scalar.Type.NOTHING -> "has no value";
-                    // What is not even of the right kind may have got there from where a secret belongs.
+                    // A value of the wrong kind may be a misplaced secret, so it is quoted only if it looks like an
+                    // amount.
                     case Yaml.Scalar s ->
                         QuotableText.isAmount(s.text())
                                 ? s.quoted() + " is " + s.type().noun()
@@ -72,7 +76,7 @@ public record DecodeContext(String path, Problems problems, FileContext file) {
         }
     }
 
-    /** Says that the value is still to be filled in. */
+    /** Reports that a value is a variable, which Outrider does not expand. */
     void variable(Yaml.Scalar scalar, String expected) {
         String name = scalar.variable().orElse("a variable");
         error(

@@ -15,7 +15,7 @@ public final class DurationText {
 
     private DurationText() {}
 
-    /** The duration, or empty when the text is none. */
+    /** Parses a duration. Returns empty if the text is not one. */
     public static Optional<Duration> parse(String text) {
         Matcher matcher = PATTERN.matcher(text);
         if (!matcher.matches()) {
@@ -28,7 +28,7 @@ public final class DurationText {
                 .plusMillis(number(matcher, 5)));
     }
 
-    /** The written form, in milliseconds precision. */
+    /** Formats a duration in the notation of the files, to the millisecond. */
     public static String of(Duration duration) {
         if (duration.isZero()) {
             return "0s";

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 
 /**
- * A value that is written in one word, or in full.
+ * The schema of a value that is written either as a single value or as a mapping.
  *
- * @param brief the word
- * @param full the mapping
+ * @param brief the schema of the single value
+ * @param full the schema of the mapping
  */
 public record EitherSchema<T>(ScalarSchema<T> brief, MappingSchema<T> full) implements Schema<T> {
     @Override

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.observe.PrintableText;
 
 /**
- * Lays the environment over a file: a single value at {@code api.listen} is replaced by {@code OUTRIDER_API_LISTEN}
- * when that is set and not empty. Lists and entries of lists have no variable.
+ * Overrides a file's values with environment variables: a single value at {@code api.listen} is replaced by
+ * {@code OUTRIDER_API_LISTEN} when that is set and not empty. Lists and entries of lists have no variable.
  */
 public final class EnvironmentOverlay {
     private static final String PREFIX = "OUTRIDER";
@@ -21,7 +21,7 @@ public final class EnvironmentOverlay {
         this.environment = environment;
     }
 
-    /** The file's mapping with the variables laid over it. */
+    /** Returns the file's mapping with the values that environment variables override. */
     public Yaml over(Yaml file, MappingSchema<?> form) {
         return file instanceof Yaml.Mapping mapping ? over(mapping, form, PREFIX) : file;
     }

@@ -16,7 +16,7 @@ public final class Fields extends Values {
         this.where = where;
     }
 
-    /** Decodes every key that is there, so that every mistake is told. */
+    /** Decodes every key that is present, so that every mistake is reported. */
     static Fields decode(Yaml.Mapping mapping, Iterable<Key<?>> keys, DecodeContext where) {
         Map<String, Located<?>> values = new LinkedHashMap<>();
         Set<String> present = new HashSet<>();
@@ -32,12 +32,12 @@ public final class Fields extends Values {
         return new Fields(mapping, where, values, present);
     }
 
-    /** Tells what is wrong with the mapping as a whole. */
+    /** Reports a mistake in the mapping as a whole. */
     public void error(String message) {
         where.error(mapping.place(), message);
     }
 
-    /** Tells what is wrong with the value of a key that is there. */
+    /** Reports a mistake in the value of a key. Does nothing if the key is absent. */
     public void error(Key<?> key, String message) {
         mapping.find(key.name())
                 .ifPresent(entry -> where.key(key.name()).error(entry.value().place(), message));

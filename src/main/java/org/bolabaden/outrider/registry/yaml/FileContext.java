@@ -6,14 +6,14 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.registry.RegistryLimits;
 
 /**
- * What holds for a whole file.
+ * The settings that apply while a whole file is decoded.
  *
- * @param directory what relative paths in it are relative to
- * @param keys whether a word is a key that our files have somewhere: a message may repeat it, as it is no secret
- * @param limits what may stand in it on this node; empty: it is this node's own file
+ * @param directory the base of relative paths in the file
+ * @param keys tests whether a word is a key of Outrider's files, which a message may quote because it is no secret
+ * @param limits what a registry file may name on this node; empty for this node's own files
  */
 public record FileContext(Path directory, Predicate<String> keys, Optional<RegistryLimits> limits) {
-    /** The path from where the file's paths begin. */
+    /** Resolves a path in the file against the base directory. */
     public Path resolve(Path written) {
         return directory.resolve(written);
     }

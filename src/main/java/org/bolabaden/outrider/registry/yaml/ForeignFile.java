@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Tells a file that is wrong from one that is something else altogether, such as secrets that a glob has found. Of that nothing
- * is told but its name: what its lines and keys are is nobody's business.
+ * Tells a faulty configuration file from an unrelated file, such as a file of secrets that a glob matched. Only the
+ * name of an unrelated file is reported, never its lines or keys.
  */
 public final class ForeignFile {
     private ForeignFile() {}
 
-    /** Whether a file that could be read has no key of this kind of file, nor one that was meant to be. */
+    /** Returns whether a parsed file is unrelated: it has no key of the schema, not even a misspelt one. */
     public static boolean is(Yaml file, MappingSchema<?> form) {
         return file instanceof Yaml.Mapping mapping
                 && !mapping.entries().isEmpty()
@@ -22,9 +22,9 @@ public final class ForeignFile {
     }
 
     /**
-     * Whether an included file is none of a registry: no key of it is one of those, spelt as they are.
+     * Returns whether an included file is not part of a registry: none of its keys is exactly a key of the schema.
      *
-     * @param file empty: it could not be read as YAML
+     * @param file the parsed file; empty if it is not valid YAML
      */
     public static boolean isNoPartOf(MappingSchema<?> form, SourceFile source, Optional<Yaml> file) {
         List<String> names = names(form);

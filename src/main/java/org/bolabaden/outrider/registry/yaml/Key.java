@@ -10,12 +10,12 @@ import java.util.Optional;
 /**
  * One key of a mapping.
  *
- * @param name as in the file
- * @param form what its value may be
- * @param required whether it must be there
- * @param standard what counts when it is not there; empty: nothing does, or the documentation says
- * @param shown the same as the schema and the reference page have it
- * @param documentation one sentence for the schema and the reference page
+ * @param name the key as it is written in the file
+ * @param form the schema of its value
+ * @param required whether the key must be present
+ * @param standard the default value; empty if there is none, or if only the documentation describes it
+ * @param shown the default as the JSON Schema and the reference page show it
+ * @param documentation one sentence for the JSON Schema and the reference page
  */
 public record Key<T>(
         String name,
@@ -32,12 +32,12 @@ public record Key<T>(
         return new Key<>(name, form, false, Optional.empty(), Optional.empty(), documentation);
     }
 
-    /** One with a default. */
+    /** Returns an optional key with a default value. */
     public static <T> Key<T> optional(String name, Schema<T> form, T standard, String documentation) {
         return optional(name, form, documentation).byDefault(standard);
     }
 
-    /** The same with a default. */
+    /** Returns this key with a default value. */
     public Key<T> byDefault(T value) {
         return byDefault(
                 value,
@@ -49,12 +49,12 @@ public record Key<T>(
                 });
     }
 
-    /** The same with a default that is spelt otherwise in the file than in the code. */
+    /** Returns this key with a default whose spelling in the file differs from its {@code toString()}. */
     public Key<T> byDefault(T value, String spelt) {
         return byDefault(value, TextNode.valueOf(spelt));
     }
 
-    /** The same with a default that is neither a text nor what it looks like. */
+    /** Returns this key with a default that the documentation shows as the given JSON value. */
     public Key<T> byDefault(T value, JsonNode node) {
         return new Key<>(name, form, required, Optional.of(value), Optional.of(node), documentation);
     }

@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.registry.yaml;
 
-/** A value of which a farther level's parts count where it has none of its own. */
+/** A value that inherits, part by part, from the same value at a more general level, such as {@code defaults}. */
 public interface Layered {
-    /** This one laid over a farther level's, which is of the same type. */
+    /** Returns this value with its missing parts taken from the more general value, which has the same type. */
     Object over(Object far);
 }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A list of like values.
+ * The schema of a list of values of one kind.
  *
- * @param item what each is
- * @param least how many there must be, 0 or 1
- * @param expected the list in words
+ * @param item the schema of each item
+ * @param least the minimum number of items, 0 or 1
+ * @param expected the description of the list in error messages
  */
 public record ListSchema<T>(Schema<T> item, int least, String expected) implements Schema<List<T>> {
     @Override
@@ -33,7 +33,10 @@ public record ListSchema<T>(Schema<T> item, int least, String expected) implemen
         return Optional.of(List.copyOf(decoded));
     }
 
-    /** A value without the brackets is a list of one, as in Compose; with spaces in it, it may be meant as several. */
+    /**
+     * A value without brackets counts as a list of one item, as in Compose. A text with spaces does not, because
+     * several items may be meant.
+     */
     private static boolean isOne(Yaml value) {
         return value instanceof Yaml.Mapping
                 || (value instanceof Yaml.Scalar scalar

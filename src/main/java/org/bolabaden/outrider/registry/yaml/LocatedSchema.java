@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Another form, of whose value something is made that depends on where it stands.
+ * A schema that converts the value of another schema, with access to the value's position in the file.
  *
- * @param form what is written
- * @param make makes the value; empty: it is a mistake, which was told
+ * @param form the schema of the written value
+ * @param make converts the value; it returns empty after reporting a mistake
  */
 public record LocatedSchema<S, T>(Schema<S> form, BiFunction<Located<S>, DecodeContext, Optional<T>> make)
         implements Schema<T> {

@@ -11,14 +11,15 @@ import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.observe.QuotableText;
 
 /**
- * A mapping whose keys we choose.
+ * The schema of a mapping with a fixed set of keys.
  *
- * @param expected the mapping in words
- * @param keys all that it may have
- * @param either none, or groups of keys of which exactly one must be there as a whole
- * @param refused further keys that deserve a better answer than "unknown": key to reason
- * @param prepare puts another way to write it into this one
- * @param build makes the value of the fields; empty when one that it needs is missing, which was told already
+ * @param expected the description of the mapping in error messages
+ * @param keys all keys that it may have
+ * @param either groups of keys, of which exactly one must be present in full; may be empty
+ * @param refused keys that get a better message than "unknown", each with its reason
+ * @param prepare rewrites an alternative notation into the usual one
+ * @param build makes the value from the fields; it returns empty if a needed field is missing, which has already been
+ *     reported
  */
 public record MappingSchema<T>(
         String expected,
@@ -29,7 +30,7 @@ public record MappingSchema<T>(
         Function<Fields, Optional<T>> build)
         implements Schema<T> {
 
-    /** One whose value is made once all that is required is there. */
+    /** Returns a schema whose value is built only if all required keys are present and valid. */
     public static <T> MappingSchema<T> of(String expected, List<Key<?>> keys, Function<Fields, T> build) {
         return checked(
                 expected,
@@ -41,7 +42,9 @@ public record MappingSchema<T>(
                         : Optional.empty());
     }
 
-    /** One that is looked at in any case, so that its other mistakes are told too. */
+    /**
+     * Returns a schema whose builder runs even if required keys are missing, so that other mistakes are reported too.
+     */
     public static <T> MappingSchema<T> checked(
             String expected, List<Key<?>> keys, Function<Fields, Optional<T>> build) {
         return new MappingSchema<>(expected, keys, List.of(), Map.of(), UnaryOperator.identity(), build);
@@ -85,7 +88,7 @@ public record MappingSchema<T>(
                 return;
             }
         }
-        // As in Compose files: what stands there is for anchors, and for other programs.
+        // As in Compose files, top-level keys that begin with x- are ignored. They are for anchors and other programs.
         if (where.path().isEmpty() && key.text().startsWith("x-")) {
             return;
         }

@@ -11,7 +11,7 @@ public final class NearestName {
 
     private NearestName() {}
 
-    /** The nearest candidate, when it is near enough that the guess will be right more often than not. */
+    /** Returns the closest candidate, if it is close enough that the guess is more often right than wrong. */
     public static Optional<String> of(String written, List<String> candidates) {
         if (written.isEmpty() || written.length() > LONGEST) {
             return Optional.empty();
@@ -22,12 +22,12 @@ public final class NearestName {
                 .min(Comparator.comparingInt(candidate -> distance(plain, plain(candidate))));
     }
 
-    // A different case, or a hyphen for an underscore, is no distance at all.
+    // Differences in case, and between hyphen and underscore, do not count as distance.
     private static String plain(String name) {
         return name.toLowerCase(Locale.ROOT).replace('-', '_');
     }
 
-    /** Edits (insert, delete, replace, swap two neighbours) from one to the other. */
+    /** Counts the edits (insert, delete, replace, swap two neighbours) that turn one text into the other. */
     private static int distance(String from, String to) {
         int[][] edits = new int[from.length() + 1][to.length() + 1];
         for (int i = 0; i <= from.length(); i++) {

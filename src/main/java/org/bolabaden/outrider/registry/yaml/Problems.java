@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.observe.PrintableText;
 
-/** Collects the mistakes of one load, so that a user sees all of them at once. Not for several threads. */
+/** Collects the mistakes of one load, so that a user sees all of them at once. It is not thread-safe. */
 public final class Problems {
-    // Nobody reads more, and a hostile file must not fill the memory with errors.
+    // The number of errors is limited: no user reads more, and a hostile file must not fill the memory.
     private static final int MOST = 500;
     private static final int LONGEST_MESSAGE = 600;
 

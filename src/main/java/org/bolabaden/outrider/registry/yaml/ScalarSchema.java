@@ -12,15 +12,15 @@ import org.bolabaden.outrider.observe.QuotableText;
 import org.bolabaden.outrider.registry.yaml.Yaml.Scalar;
 
 /**
- * A single value.
+ * The schema of a single value.
  *
- * @param noun what it is, as in "is not a port"
+ * @param noun what the value is, as in "is not a port"
  * @param expected what is expected, as in "a whole number from 1 to 65535"
- * @param types which YAML types it may be written as
- * @param parser returns empty, or throws {@link IllegalArgumentException}, for a text that is not one
+ * @param types the YAML types that it may be written as
+ * @param parser returns empty, or throws {@link IllegalArgumentException}, for an invalid text
  * @param schemaWriter fills in its JSON Schema
- * @param repeated which values an error may repeat
- * @param hint what to write instead of a text that is not one, where its writer's habit can be told; else empty
+ * @param repeated which values an error message may quote
+ * @param hint returns what to write instead of an invalid text, or "" if the user's intention cannot be guessed
  */
 public record ScalarSchema<T>(
         String noun,
@@ -42,11 +42,13 @@ public record ScalarSchema<T>(
         this(noun, expected, types, parser, schemaWriter, repeated, CommonMistakes::any);
     }
 
-    /** Which values an error may repeat: those that look like an attempt at what belongs there. */
+    /**
+     * Which invalid values an error message may quote: those that look like an attempt at the expected kind of value.
+     */
     public enum Repeated {
         NAMES,
         AMOUNTS,
-        /** For what is a credential, or has one in it. */
+        /** No value is quoted, because it is or contains a credential. */
         NONE;
 
         private boolean covers(String text) {
@@ -69,23 +71,23 @@ public record ScalarSchema<T>(
                 Repeated.NAMES);
     }
 
-    /** The same, for values that begin with a number. */
+    /** Returns this schema for values that begin with a number. Errors quote only such values. */
     public ScalarSchema<T> ofAmounts() {
         return new ScalarSchema<>(noun, expected, types, parser, schemaWriter, Repeated.AMOUNTS, hint);
     }
 
-    /** The same, for values that are credentials. */
+    /** Returns this schema for credentials, which errors never quote. */
     public ScalarSchema<T> neverShown() {
         return new ScalarSchema<>(noun, expected, types, parser, schemaWriter, Repeated.NONE, hint);
     }
 
-    /** The same, for fewer values; the schema stays as wide. */
+    /** Returns this schema with a further condition on the value. The JSON Schema is not narrowed. */
     public ScalarSchema<T> onlyIf(Predicate<T> valid) {
         return new ScalarSchema<>(
                 noun, expected, types, t -> parser.apply(t).filter(valid), schemaWriter, repeated, hint);
     }
 
-    /** The same, with another way to tell what its writer meant. */
+    /** Returns this schema with another source of hints for invalid values. */
     public ScalarSchema<T> hinting(UnaryOperator<String> other) {
         return new ScalarSchema<>(noun, expected, types, parser, schemaWriter, repeated, other);
     }
@@ -94,7 +96,7 @@ public record ScalarSchema<T>(
         return new ScalarSchema<>(noun, expected, types, t -> parser.apply(t).map(to), schemaWriter, repeated, hint);
     }
 
-    /** A value in quotes that needs none, or without those that it needs, has one meaning and is taken. */
+    /** Decodes a scalar. Unneeded or missing quotes are accepted, because the meaning is still clear. */
     @Override
     public Optional<T> decode(Yaml value, DecodeContext where) {
         if (!(value instanceof Scalar scalar)

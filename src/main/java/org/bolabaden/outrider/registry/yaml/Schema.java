@@ -12,23 +12,26 @@ import java.util.function.BiFunction;
  */
 public interface Schema<T> {
     /**
-     * Decodes, telling {@code where} about every mistake. After a mistake the result may be empty or only a part: the
-     * load has failed, and goes on only to find the other mistakes.
+     * Decodes a value, and reports every mistake to {@code where}. After a mistake the result may be empty or partial:
+     * the load has failed, and continues only to find other mistakes.
      */
     Optional<T> decode(Yaml value, DecodeContext where);
 
-    /** Its JSON Schema, a new tree each time. */
+    /** Returns the value's JSON Schema, as a new tree each time. */
     ObjectNode schema();
 
-    /** The form in words, as in "expected a whole number from 1 to 65535". */
+    /** Describes the expected value for error messages, as in "expected a whole number from 1 to 65535". */
     String expected();
 
-    /** The same form, of whose value something is made that depends on where it stands; empty: a mistake, which was told. */
+    /**
+     * Returns a schema that converts the decoded value with access to its position. The function returns empty after
+     * reporting a mistake.
+     */
     default <R> Schema<R> then(BiFunction<Located<T>, DecodeContext, Optional<R>> make) {
         return new LocatedSchema<>(this, make);
     }
 
-    /** The same form, whose value remembers its place. */
+    /** Returns a schema whose values keep their position in the file. */
     default Schema<Located<T>> located() {
         return then((value, where) -> Optional.of(value));
     }

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.observe.SavedText;
 
 /** The bytes of one file, read once. */
 public final class SourceFile {
-    /** About 30,000 backends; more is not a registry but an accident. */
+    /** The size limit of a file, enough for about 30,000 backends. A larger file is assumed to be an accident. */
     public static final int LARGEST = 4 * 1024 * 1024;
 
     private final Path path;
@@ -36,12 +36,12 @@ public final class SourceFile {
         return bytes;
     }
 
-    /** What was read elsewhere, under that name. */
+    /** Wraps bytes that were read elsewhere, under the given name. */
     public static SourceFile of(Path name, byte[] bytes) {
         return new SourceFile(name, bytes);
     }
 
-    /** Reads a regular file; a pipe or a device could block for ever. */
+    /** Reads a regular file. Pipes and devices are refused, because reading them could block forever. */
     public static Optional<SourceFile> read(Path path, Problems problems) {
         SourcePosition start = SourcePosition.startOf(path);
         try {
@@ -67,7 +67,9 @@ public final class SourceFile {
         return Optional.empty();
     }
 
-    /** The text without a byte order mark; a byte that is no text, or a control character, is a mistake with a place. */
+    /**
+     * Returns the text without a byte order mark. An invalid byte or a control character is reported with its position.
+     */
     Optional<String> text(Problems problems) {
         SavedText saved = SavedText.of(bytes);
         String text = saved.text();

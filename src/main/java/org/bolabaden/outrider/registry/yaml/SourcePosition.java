@@ -3,14 +3,14 @@ package org.bolabaden.outrider.registry.yaml;
 import java.nio.file.Path;
 
 /**
- * Where something is written.
+ * A position in a configuration file.
  *
  * @param file as the user gave it, or the name of an environment variable
  * @param line counted from 1
  * @param column counted from 1
  */
 public record SourcePosition(Path file, int line, int column) {
-    /** The first character of a file: for what is wrong with the file as a whole. */
+    /** Returns the position of a file's first character, for mistakes that concern the whole file. */
     public static SourcePosition startOf(Path file) {
         return new SourcePosition(file, 1, 1);
     }

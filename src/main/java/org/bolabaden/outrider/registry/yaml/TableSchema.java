@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param name what a key must be
  * @param value what each value is
- * @param expected the mapping in words
+ * @param expected the description of the mapping in error messages
  */
 public record TableSchema<K, V>(ScalarSchema<K> name, Schema<V> value, String expected)
         implements Schema<List<TableSchema.Row<K, V>>> {

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.registry.yaml.Yaml.Scalar;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
-/** Makes the values of our tree, and refuses what no file of ours may have. */
+/** Builds the nodes of a {@link Yaml} tree, and refuses YAML features that Outrider's files may not use. */
 record TreeBuilder(Path file, Problems problems) implements YamlComposer.Builder<Yaml> {
     private static final Map<Tag, Scalar.Type> TYPES = Map.of(
             Tag.STR, Scalar.Type.TEXT,
@@ -84,7 +84,7 @@ record TreeBuilder(Path file, Problems problems) implements YamlComposer.Builder
     }
 
     private Yaml refused(Tag tag, SourcePosition place) {
-        // A word that begins with an exclamation mark may be anything; YAML's own tags are known.
+        // Only YAML's own tags are quoted. Any other word that begins with an exclamation mark might be a secret.
         Matcher own = OWN_TAG.matcher(tag.getValue());
         problems.add(
                 place,
@@ -93,7 +93,10 @@ record TreeBuilder(Path file, Problems problems) implements YamlComposer.Builder
         return new Yaml.Refused(place);
     }
 
-    /** Adds what is not there yet, as Compose does: the mapping's own keys count first, then the mappings in their order. */
+    /**
+     * Merges the keys that are not present yet, as Compose does: the mapping's own keys win, then the merged mappings
+     * in their order.
+     */
     private void merge(Yaml value, Map<String, Yaml.Entry> entries) {
         switch (value) {
             case Yaml.Mapping mapping ->

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.bolabaden.outrider.observe.QuotableText;
 
-/** Things that may be there once: the second claim of one is a mistake that names both places. */
+/** Checks that names are unique. A second claim of a name is a mistake, whose message gives both positions. */
 public final class UniqueNames {
     private final String noun;
     private final Problems problems;
@@ -21,10 +21,10 @@ public final class UniqueNames {
     }
 
     /**
-     * Claims a thing; tells a problem and returns false when it is taken.
+     * Claims a name. If it is already taken, reports the mistake and returns false.
      *
-     * @param key equal for equal things
-     * @param by the thing with its place
+     * @param key the value that must be unique
+     * @param by the written value with its position
      */
     public boolean claim(Object key, Located<?> by) {
         SourcePosition first = claimed.putIfAbsent(key, by.place());

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What is written of some keys: at one level, or with nearer levels laid over farther ones. */
+/** The decoded values of some keys, either of one level or merged from general and more specific levels. */
 public class Values {
-    /** Nothing is. */
+    /** The empty set of values. */
     public static final Values NONE = new Values(Map.of(), Set.of());
 
     private final Map<String, Located<?>> values;
@@ -22,13 +22,13 @@ public class Values {
         this.present = present;
     }
 
-    /** One key alone. */
+    /** Returns a set of values that has only one key. */
     public static <T> Values of(Key<T> key, Located<T> value) {
         return new Values(Map.of(key.name(), value), Set.of(key.name()));
     }
 
     /** The value with its place; empty when the key is not there or its value is wrong. */
-    // Every way in pairs the name of a Key<T> with a Located<T>, and names are unique.
+    // The cast is safe: every entry pairs the name of a Key<T> with a Located<T>, and names are unique.
     @SuppressWarnings("unchecked")
     public final <T> Optional<Located<T>> located(Key<T> key) {
         return Optional.ofNullable((Located<T>) values.get(key.name()));
@@ -50,12 +50,12 @@ public class Values {
         return get(key).orElse(List.of());
     }
 
-    /** Whether there is something for the key, be it wrong, which was told already. */
+    /** Returns whether the key is present, even if its value is invalid and has been reported. */
     public final boolean has(Key<?> key) {
         return present.contains(key.name());
     }
 
-    /** These with a nearer level's laid over them, key by key. */
+    /** Returns these values overridden, key by key, by those of a more specific level. */
     public final Values under(Values nearer) {
         Map<String, Located<?>> laid = new LinkedHashMap<>(values);
         nearer.values.forEach((name, near) -> laid.merge(name, near, Values::over));
@@ -70,7 +70,7 @@ public class Values {
                 : near;
     }
 
-    /** These without all other keys. */
+    /** Returns only the values of the given keys. */
     public final Values only(Collection<Key<?>> keys) {
         Set<String> names = keys.stream().map(Key::name).collect(Collectors.toSet());
         Map<String, Located<?>> kept = new LinkedHashMap<>(values);

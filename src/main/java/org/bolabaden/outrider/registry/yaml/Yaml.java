@@ -28,13 +28,13 @@ public sealed interface Yaml {
      * @param type what YAML takes it for
      */
     record Scalar(SourcePosition place, String text, Type type) implements Yaml {
-        // Its name alone: what stands there in its place may be a secret.
+        // Matches a variable and captures only its name, because its default value may be a secret.
         private static final Pattern VARIABLE =
                 Pattern.compile("\\$(?:\\{([A-Za-z_][A-Za-z0-9_]*)[^}]*}|([A-Za-z_][A-Za-z0-9_]*))");
 
         /**
-         * What YAML 1.2 (JSON schema) takes a scalar for; {@code ANY} comes from the environment, which has no types, and {@code
-         * VARIABLE} is one that Compose would fill in, with nothing beside it.
+         * The type of a scalar in YAML 1.2 (JSON schema). {@code ANY} is a value from the environment, which has no
+         * types. {@code VARIABLE} is a value that consists only of a variable, which Compose would expand.
          */
         public enum Type {
             TEXT("text"),
@@ -57,8 +57,8 @@ public sealed interface Yaml {
         }
 
         /**
-         * The first variable in it as Compose files have them, {@code ${NAME}} or {@code $NAME}, in words: named only if it looks
-         * like one, for a password may have a dollar sign too.
+         * Describes the first Compose-style variable in the text, {@code ${NAME}} or {@code $NAME}. The name is shown
+         * only if it looks like a variable's, because a password may contain a dollar sign too.
          */
         Optional<String> variable() {
             return variable(text);
@@ -74,12 +74,12 @@ public sealed interface Yaml {
             });
         }
 
-        /** The value as it is: for who knows that it is harmless. */
+        /** Returns the value for a message. Call it only if the value is known not to be a secret. */
         String quoted() {
             return isText() ? "'" + text + "'" : text;
         }
 
-        /** What is said of it in its place. */
+        /** Describes the value by its length, for a message that must not quote it. */
         String length() {
             return isText() ? QuotableText.length(text) : "a number of " + text.length() + " characters";
         }
@@ -112,7 +112,7 @@ public sealed interface Yaml {
         }
     }
 
-    /** A value that was refused already, so that no decoder speaks about it again. */
+    /** A value that has already been reported as a mistake, so that no decoder reports it again. */
     record Refused(SourcePosition place) implements Yaml {}
 
     /** One key with its value. */

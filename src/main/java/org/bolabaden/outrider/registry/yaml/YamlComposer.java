@@ -25,13 +25,13 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
 import org.snakeyaml.engine.v2.schema.Schema;
 
 /**
- * Makes a tree of a YAML document: follows aliases, sets merge keys apart, and bounds depth and size. What the values of the
- * tree are is its {@link Builder}'s business.
+ * Makes a tree of a YAML document: follows aliases, separates merge keys, and bounds depth and size. A {@link Builder}
+ * creates the tree's nodes.
  *
- * <p>Of the library only the events are used. Its own tree takes several times the memory, and is bounded by nothing.
+ * <p>Only the library's parser events are used, because its own tree takes several times the memory and has no limits.
  */
 public final class YamlComposer<V> {
-    /** Far deeper than any configuration goes. */
+    /** The limit on nesting, which is far deeper than any real configuration. */
     private static final int DEEPEST = 40;
 
     private static final int SMALLEST_BUFFER = 1_024;
@@ -42,11 +42,11 @@ public final class YamlComposer<V> {
     private final Builder<V> builder;
     private final int mostValues;
     private final Map<Anchor, Anchored<V>> anchors = new HashMap<>();
-    // Most texts of a large file are repeated.
+    // Shares equal strings, because most texts in a large file are repeated.
     private final Map<String, Word> words = new HashMap<>();
     private int values;
     private int depth;
-    // The deepest level since the innermost anchor that is open.
+    // The deepest nesting level reached inside the innermost open anchor.
     private int reached;
 
     /** Makes the values of a tree, the inner ones first. */
@@ -56,7 +56,7 @@ public final class YamlComposer<V> {
         V sequence(Mark at, List<V> items, Tag tag);
 
         /**
-         * A mapping.
+         * Builds a mapping.
          *
          * @param merged the values of its {@code <<} keys, which are not among the pairs
          */
@@ -66,11 +66,11 @@ public final class YamlComposer<V> {
     /**
      * A key and its value.
      *
-     * @param named whether the key is a text that stands there, and no number, list or alias
+     * @param named whether the key is a literal text, and not a number, list or alias
      */
     public record Pair<V>(V key, boolean named, V value) {}
 
-    /** The document is not read to its end, though it may well be valid YAML. */
+    /** The document was refused before its end, although it may be valid YAML. */
     public static final class RefusedException extends ComposerException {
         private static final long serialVersionUID = 1L;
 
@@ -80,27 +80,29 @@ public final class YamlComposer<V> {
     }
 
     /**
-     * What an alias stands for.
+     * The value that an alias stands for.
      *
-     * @param value empty until its end is read
-     * @param size in values
-     * @param height in levels
+     * @param value empty until the end of the anchored value has been read
+     * @param size the number of values in it
+     * @param height the number of levels in it
      */
     private record Anchored<V>(Event begin, Optional<V> value, int size, int height) {}
 
-    /** A text, and what it is without quotes. */
+    /** A scalar's text, and the tag that it has when it is written without quotes. */
     private record Word(String text, Tag plain) {}
 
     /**
-     * For one text.
+     * Creates a composer for one text.
      *
-     * @param schema says which words are numbers, truth values and nothing
-     * @param mostValues where an alias counts as all that it stands for: a bomb of ten lines asks for billions
+     * @param schema decides which words are numbers, booleans and null
+     * @param mostValues the limit on values; an alias counts as everything it stands for, because ten lines of aliases
+     *     can expand to billions
      */
     public YamlComposer(String text, Schema schema, int mostValues, Builder<V> builder) {
         LoadSettings settings = LoadSettings.builder()
                 .setCodePointLimit(Integer.MAX_VALUE)
-                // The library copies all of a line anew for each buffer that it reads of it.
+                // The buffer grows with the longest line, because the library copies a whole line again for each buffer
+                // that it reads of it.
                 .setBufferSize(Math.max(SMALLEST_BUFFER, longestLine(text) / MOST_BUFFERS))
                 .build();
         this.events = new ParserImpl(settings, new StreamReader(settings, new WholeCharacters(text)));
@@ -120,7 +122,7 @@ public final class YamlComposer<V> {
     }
 
     /**
-     * The one document; empty when the text has none.
+     * Returns the text's only document, or empty if it has none.
      *
      * @throws org.snakeyaml.engine.v2.exceptions.YamlEngineException when it is no YAML, or is refused
      */

@@ -12,16 +12,16 @@ import org.snakeyaml.engine.v2.schema.JsonSchema;
  * Reads one YAML document into a {@link Yaml} tree. Whatever the bytes are, the outcome is a tree or at least one
  * mistake: size, depth, aliases, encoding and the number of documents are bounded before anything is decoded.
  *
- * @param keys whether a word is a key that our files have: a message may repeat it
+ * @param keys tests whether a word is a key of Outrider's files, which a message may quote
  */
 public record YamlReader(Problems problems, Predicate<String> keys) {
     /** Begins the message about a tag that is not YAML's own, such as Compose's {@code !reset}. */
     public static final String FOREIGN_TAG = "a tag, which begins with !,";
 
-    /** More than the largest registry has with a line for each backend. */
+    /** The limit on values in a file, which is more than the largest registry has with a line for each backend. */
     private static final int MOST_VALUES = 200_000;
 
-    /** The document; empty when it was told why there is none, or when the file has no value at all. */
+    /** Parses the file. Returns empty after reporting why it cannot be parsed, or that it has no value at all. */
     public Optional<Yaml> read(SourceFile file) {
         return file.text(problems).flatMap(text -> parse(file, text));
     }
@@ -41,7 +41,7 @@ public record YamlReader(Problems problems, Predicate<String> keys) {
     }
 
     private Optional<Yaml> parse(SourceFile file, String text) {
-        // What is wrong in a file that turns out to be no YAML is not worth telling.
+        // Mistakes in values are collected separately, and dropped if the file turns out not to be valid YAML.
         Problems inValues = new Problems();
         try {
             Optional<Yaml> root = new YamlComposer<>(

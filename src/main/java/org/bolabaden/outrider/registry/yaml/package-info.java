@@ -1,6 +1,6 @@
 /**
- * Files into trees, and trees into values: reads YAML with the place of every value, and decodes it by descriptions that also make
- * the JSON Schemas and the reference page. Knows nothing of what our files mean.
+ * Reads YAML into trees that keep the position of every value, and decodes the trees by schemas. The same schemas make
+ * the JSON Schemas and the reference page. The package does not know what Outrider's keys mean.
  */
 @NullMarked
 package org.bolabaden.outrider.registry.yaml;
