@@ -11,11 +11,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 
-/** What must hold of a certificate before a proxy gets it: a proxy that refuses one certificate may not start at all. Pure. */
+/**
+ * The checks that a certificate must pass before a proxy gets it. A proxy that refuses one certificate may not start at
+ * all.
+ */
 final class CertificateChecks {
     private static final Integer DNS_NAME = 2;
     private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
-    // OpenSSL's security level 2, the default of Debian's HAProxy, refuses less.
+    // Shorter RSA keys are refused at OpenSSL's security level 2, the default of Debian's HAProxy.
     private static final int LEAST_RSA_BITS = 2048;
 
     private CertificateChecks() {}

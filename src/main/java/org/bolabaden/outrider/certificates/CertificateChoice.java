@@ -8,14 +8,15 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Which certificates a node keeps, and which of them its proxies get. Pure. */
+/** Decides which certificates a node keeps, and which of them its proxies get. */
 final class CertificateChoice {
     private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(30);
 
     private CertificateChoice() {}
 
     /**
-     * An expired certificate stays while one of the node's names needs it: the node's clock may be wrong, and then visitors accept it.
+     * Keeps an expired certificate for 30 days, and longer while one of the node's names needs it. The node's clock may
+     * be wrong, and clients then still accept it.
      */
     static boolean isWorthKeeping(CertificateFacts certificate, Supplier<Set<String>> hosts, Instant now) {
         return !certificate.isExpired(now.minus(KEPT_AFTER_EXPIRY))
@@ -23,9 +24,9 @@ final class CertificateChoice {
     }
 
     /**
-     * Neither proxy looks at dates when two certificates have a name. So a certificate is left out if it could hide a better one: an
-     * invalid one that has a name of a valid one, or an older one whose names all stand in a newer one. A wildcard counts
-     * too, because HAProxy prefers an EC wildcard to an RSA certificate for the exact name.
+     * Neither proxy compares dates when two certificates have the same name. So a certificate is left out if it could
+     * hide a better one: an invalid one that has a name of a valid one, or an older one whose names are all in a newer
+     * one. A wildcard counts too, because HAProxy prefers an EC wildcard to an RSA certificate for the exact name.
      */
     static boolean isServed(CertificateFacts certificate, Collection<CertificateFacts> held, Instant now) {
         List<String> names = certificate.names().names();

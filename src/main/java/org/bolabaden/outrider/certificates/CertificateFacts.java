@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 
 /**
- * What may be said of a certificate in public.
+ * The public facts about a certificate, without its key.
  *
  * @param fingerprint SHA-256 of the certificate, in lower-case hex
  * @param issuers how many certificates follow it in its chain
@@ -19,7 +19,7 @@ public record CertificateFacts(
         }
     }
 
-    /** One without a chain. */
+    /** Creates the facts of a certificate that has no issuers in its chain. */
     public CertificateFacts(
             NameSet names, Instant notBefore, Instant notAfter, String fingerprint, CertificateOrigin origin) {
         this(names, notBefore, notAfter, fingerprint, origin, 0);

@@ -21,10 +21,10 @@ import org.bolabaden.outrider.registry.NodeSettings;
 final class CertificateKeeper implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Duration UNTIL_FILES_REST = Duration.ofMillis(500);
-    // Each of a thousand certificates may take a peer three seconds.
+    // A turn may be long: fetching each of a thousand certificates from a peer may take three seconds.
     private static final Duration LONGEST_TURN = Duration.ofHours(1);
 
-    private final Surroundings around;
+    private final Surroundings context;
     private final HeldCertificates held;
     private final Optional<ImportDirectory> imports;
     private final PeerFetches fetches;
@@ -33,11 +33,11 @@ final class CertificateKeeper implements AutoCloseable {
     private List<CertificateFacts> announced = List.of();
 
     /**
-     * What it works with.
+     * The collaborators of a {@link CertificateKeeper}.
      *
      * @param hosts the names that this node serves
      * @param haproxyWorker the process id of HAProxy's worker; empty while it does not answer
-     * @param changed is told after the proxies were given other certificates
+     * @param changed is called after the proxies were given other certificates
      */
     record Surroundings(
             CertificatePeers peers,
@@ -48,23 +48,23 @@ final class CertificateKeeper implements AutoCloseable {
             EventSink events,
             InstantSource clock) {}
 
-    /** Begins at once. */
-    CertificateKeeper(NodeSettings settings, HeldCertificates held, Surroundings around) {
-        this.around = around;
+    /** Creates the keeper and starts its thread. */
+    CertificateKeeper(NodeSettings settings, HeldCertificates held, Surroundings context) {
+        this.context = context;
         this.held = held;
         this.imports = settings.certificates()
                 .flatMap(CertificateSettings::importDir)
                 .map(directory -> new ImportDirectory(directory, settings.node()));
-        this.fetches = new PeerFetches(around.peers(), held);
-        this.delivery = new ProxyDelivery(settings, around.haproxyWorker());
-        // The class alone: a message of a library could quote a key.
+        this.fetches = new PeerFetches(context.peers(), held);
+        this.delivery = new ProxyDelivery(settings, context.haproxyWorker());
+        // Report only the exception's class and location, because a library's message could quote a key.
         this.worker = new Worker(
                 "certificates",
                 LONGEST_TURN,
                 PAUSE,
                 PAUSE,
                 this::turn,
-                bug -> around.events()
+                bug -> context.events()
                         .emit(Event.error("certificates_fault")
                                 .reason(bug.getClass().getName() + " at "
                                         + Stream.of(bug.getStackTrace())
@@ -74,8 +74,8 @@ final class CertificateKeeper implements AutoCloseable {
     }
 
     private Duration turn() throws InterruptedException {
-        Instant now = around.clock().instant();
-        Predicate<CertificateFacts> worthKeeping = one -> CertificateChoice.isWorthKeeping(one, around.hosts(), now);
+        Instant now = context.clock().instant();
+        Predicate<CertificateFacts> worthKeeping = one -> CertificateChoice.isWorthKeeping(one, context.hosts(), now);
         imports.ifPresent(directory -> directory.look(now).stream()
                 .filter(one -> worthKeeping.test(one.facts()))
                 .forEach(one -> held.take(one, now)));
@@ -84,7 +84,7 @@ final class CertificateKeeper implements AutoCloseable {
         List<CertificateProblem> problems = new ArrayList<>(deliver(now));
         problems.addAll(fetches.problems());
         imports.ifPresent(directory -> problems.addAll(directory.problems()));
-        around.problems().set(problems);
+        context.problems().set(problems);
         return imports.filter(ImportDirectory::isChanging).isPresent() ? UNTIL_FILES_REST : PAUSE;
     }
 
@@ -96,7 +96,7 @@ final class CertificateKeeper implements AutoCloseable {
                 .toList());
         if (!facts.equals(announced)) {
             announced = facts;
-            around.changed().run();
+            context.changed().run();
         }
         return problems;
     }

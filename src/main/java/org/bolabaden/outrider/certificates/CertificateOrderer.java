@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What the stage asks of the part that orders certificates. No call may block. */
+/** The part that orders certificates, as {@link CertificateStage} uses it. No method may block. */
 public interface CertificateOrderer {
-    /** Orders nothing. */
+    /** The orderer of a node that orders no certificates. */
     CertificateOrderer NONE = new CertificateOrderer() {
         @Override
         public void changed() {}
@@ -23,9 +23,9 @@ public interface CertificateOrderer {
     };
 
     /**
-     * A set of names that the fleet orders, as an operator sees it.
+     * A set of names that the fleet orders, as it is shown to an operator.
      *
-     * @param state what happens now or next, such as "birch is ordering it"; empty: nothing
+     * @param state what happens now or next, such as "birch is ordering it"; "" if nothing does
      * @param due when the next order is due
      * @param failure the last failure in the fleet, until an order succeeds
      */
@@ -34,14 +34,14 @@ public interface CertificateOrderer {
     /** An order that failed, and what the operator can do. */
     record Failure(String node, Instant at, String reason, String remedy) {}
 
-    /** What this node holds has changed, or what a peer tells, or whether a peer answers. */
+    /** Called when this node's certificates, a peer's report, or a peer's reachability has changed. */
     void changed();
 
-    /** Every set of names that is wanted. */
+    /** Returns the state of every set of names that needs a certificate. */
     List<Order> orders();
 
     /**
-     * Has this node order now, whether or not it is due.
+     * Makes this node order certificates now, whether or not they are due.
      *
      * @param name a host name; empty: every set
      * @return the sets that will be ordered

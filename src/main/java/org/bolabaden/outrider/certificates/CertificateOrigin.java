@@ -3,13 +3,13 @@ package org.bolabaden.outrider.certificates;
 import org.bolabaden.outrider.observe.Worded;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** The node at which a certificate entered the fleet, and how. */
+/** The node at which a certificate entered the fleet, and how it did. */
 public record CertificateOrigin(NodeName node, Way way) {
     /** How a certificate enters the fleet. */
     public enum Way implements Worded {
-        /** The node ordered it from the authority. */
+        /** The node ordered the certificate from the ACME authority. */
         ORDERED,
-        /** The node found it in {@code certificates.import_dir}. */
+        /** The node found the certificate in {@code certificates.import_dir}. */
         IMPORTED
     }
 

@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.util.List;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** The other nodes, as far as certificates are concerned. */
+/** The other nodes, as sources of certificates. */
 public interface CertificatePeers {
-    /** All configured peers, each with what it told last. Never blocks. */
+    /** Returns all configured peers, each with its last report. It never blocks. */
     List<PeerCertificates> all();
 
     /**
-     * Fetches a certificate with its key, sealed on the way. Blocks for some seconds at most.
+     * Fetches a certificate with its key, sealed in transit. It blocks for a few seconds at most.
      *
-     * @return the text that {@link CertificateStage#textForPeer} gave there
+     * @return the text that {@link CertificateStage#textForPeer} returned on the peer
      * @throws IOException with a message for the operator
      */
     String fetch(NodeName peer, String fingerprint) throws IOException, InterruptedException;

@@ -7,9 +7,9 @@ import java.nio.file.NotDirectoryException;
 import org.bolabaden.outrider.observe.PrintableText;
 
 /**
- * Something that keeps a certificate from visitors, now or soon.
+ * A problem that leaves clients without a valid certificate, now or soon.
  *
- * @param subject the file, node or names that it is about; the same while it lasts
+ * @param subject the file, node or names concerned; it stays the same while the problem lasts
  * @param next what the operator can do
  */
 public record CertificateProblem(String subject, String title, String why, String next) {
@@ -21,7 +21,7 @@ public record CertificateProblem(String subject, String title, String why, Strin
         why = PrintableText.line(why, LONGEST);
     }
 
-    /** Why a file cannot be read or written, without any of its content. */
+    /** Explains why a file cannot be read or written, without quoting its content. */
     static String words(IOException failed) {
         return switch (failed) {
             case AccessDeniedException denied -> "Outrider's user has no permission for " + denied.getFile();

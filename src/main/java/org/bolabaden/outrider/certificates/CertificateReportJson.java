@@ -11,13 +11,13 @@ import java.util.Optional;
 import org.bolabaden.outrider.observe.Worded;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** A {@link CertificateReport} as a part of what {@code /api/v1/local} answers. */
+/** Encodes a {@link CertificateReport} as part of the response of {@code /api/v1/local}. */
 public final class CertificateReportJson {
     private static final int LONGEST_ORDERS = 256 * 1024;
 
     private CertificateReportJson() {}
 
-    /** Equal reports give equal JSON. */
+    /** Writes the report. Equal reports give equal JSON. */
     public static void write(CertificateReport report, ObjectNode json) {
         ArrayNode held = json.putArray("held");
         for (CertificateFacts one : report.held()) {
@@ -33,7 +33,10 @@ public final class CertificateReportJson {
         json.putRawValue("orders", new RawValue(report.orders()));
     }
 
-    /** A certificate that cannot be read is left out: it is no reason to refuse the peer's drains and routes. */
+    /**
+     * Reads a report. An unreadable certificate is skipped, because it is no reason to refuse the peer's drains and
+     * routes.
+     */
     public static Optional<CertificateReport> read(JsonNode json) {
         if (!json.isObject()) {
             return Optional.empty();

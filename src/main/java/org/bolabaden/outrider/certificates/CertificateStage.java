@@ -22,24 +22,24 @@ import org.bolabaden.outrider.registry.Stage;
 
 /** Keeps the certificates of the fleet on this node while {@code certificates:} is set. Without it, the stage has no thread. */
 public final class CertificateStage implements Stage, FleetCertificates, CauseSource {
-    private final CertificateKeeper.Surroundings around;
+    private final CertificateKeeper.Surroundings context;
     private volatile Optional<Running> running = Optional.empty();
     private volatile Optional<Registry> registry = Optional.empty();
     private volatile CertificateOrderer orderer = CertificateOrderer.NONE;
     private volatile String orders = CertificateReport.NO_ORDERS;
-    private volatile Runnable news = () -> {};
+    private volatile Runnable reportListener = () -> {};
     private Optional<NodeSettings> settings = Optional.empty();
 
     private record Running(HeldCertificates held, CertificateKeeper keeper) {}
 
     /**
-     * Does nothing before it is configured.
+     * Creates the stage, which does nothing until it is configured.
      *
      * @param haproxyWorker the process id of HAProxy's worker; empty while it does not answer
      */
     public CertificateStage(
             CertificatePeers peers, Supplier<Optional<Long>> haproxyWorker, EventSink events, InstantSource clock) {
-        this.around = new CertificateKeeper.Surroundings(
+        this.context = new CertificateKeeper.Surroundings(
                 peers,
                 () -> registry.map(EdgeNames::of).orElse(Set.of()),
                 haproxyWorker,
@@ -49,7 +49,7 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
                 clock);
     }
 
-    /** To be called before the start. */
+    /** Sets the part that orders certificates. Call it before the start. */
     public void orderBy(CertificateOrderer wanted) {
         orderer = wanted;
     }
@@ -58,9 +58,9 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
         return orderer;
     }
 
-    /** That listener is told when {@link #report} has changed. To be called before the start. */
+    /** Sets the listener that is called when {@link #report} has changed. Call it before the start. */
     public void onNews(Runnable listener) {
-        news = listener;
+        reportListener = listener;
     }
 
     @Override
@@ -74,11 +74,11 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
         close();
         if (now.certificates().isEmpty()) {
             running = Optional.empty();
-            around.problems().set(removeTraefikFile(now));
+            context.problems().set(removeTraefikFile(now));
             return;
         }
         HeldCertificates held = running.map(Running::held).orElseGet(() -> load(now));
-        running = Optional.of(new Running(held, new CertificateKeeper(now, held, around)));
+        running = Optional.of(new Running(held, new CertificateKeeper(now, held, context)));
     }
 
     private HeldCertificates load(NodeSettings now) {
@@ -86,10 +86,13 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
                 .flatMap(Optional::stream)
                 .toList();
         return new HeldCertificates(
-                now.stateDir(), delivered, around.events(), around.clock().instant());
+                now.stateDir(), delivered, context.events(), context.clock().instant());
     }
 
-    /** A certificate in a file keeps Traefik's own resolver from ordering, even when it has expired. */
+    /**
+     * Deletes Traefik's certificate file, because a certificate in it keeps Traefik's own resolver from ordering, even
+     * after it has expired.
+     */
     private static List<CertificateProblem> removeTraefikFile(NodeSettings now) {
         Optional<Path> file = CertificatePlaces.traefikFile(now).filter(Files::exists);
         try {
@@ -106,12 +109,12 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
         }
     }
 
-    /** What this node tells its peers; empty: {@code certificates:} is not set. */
+    /** Returns this node's report for its peers, or empty if {@code certificates:} is not set. */
     public Optional<CertificateReport> report() {
         return running.map(now -> new CertificateReport(now.held().facts(), orders));
     }
 
-    /** The certificate of that fingerprint with its private key. The caller must seal it. */
+    /** Returns the certificate with this fingerprint, including its private key. The caller must seal it. */
     public Optional<String> textForPeer(String fingerprint) {
         return held().stream()
                 .filter(one -> one.facts().fingerprint().equals(fingerprint))
@@ -119,14 +122,14 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
                 .map(CertificateText::write);
     }
 
-    /** What a peer tells has changed, or whether it answers. Never blocks. */
+    /** Called when a peer's report or reachability has changed. It never blocks. */
     public void heard() {
         running.ifPresent(now -> now.keeper().wake());
         orderer.changed();
     }
 
     private void changed() {
-        news.run();
+        reportListener.run();
         orderer.changed();
     }
 
@@ -137,13 +140,13 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
 
     @Override
     public List<PeerCertificates> peers() {
-        return around.peers().all();
+        return context.peers().all();
     }
 
     @Override
     public boolean add(KeyedCertificate certificate) {
         running.ifPresent(now -> {
-            now.held().take(certificate, around.clock().instant());
+            now.held().take(certificate, context.clock().instant());
             now.keeper().wake();
         });
         return held().contains(certificate);
@@ -153,17 +156,17 @@ public final class CertificateStage implements Stage, FleetCertificates, CauseSo
     public void publish(String state) {
         if (!state.equals(orders)) {
             orders = state;
-            news.run();
+            reportListener.run();
         }
     }
 
     public List<CertificateProblem> problems() {
-        return around.problems().present();
+        return context.problems().present();
     }
 
     @Override
     public List<Cause> causes(Instant now) {
-        return around.problems().causes(now);
+        return context.problems().causes(now);
     }
 
     @Override

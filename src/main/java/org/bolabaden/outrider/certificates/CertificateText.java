@@ -12,8 +12,8 @@ import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * The one form in which a certificate with its key is stored, given to HAProxy, and sealed for a peer: a comment with its origin, the
- * chain, the key. Pure.
+ * The single format in which a certificate with its key is stored, given to HAProxy, and sealed for a peer: a comment
+ * with its origin, then the chain, then the key.
  */
 final class CertificateText {
     private static final Pattern ORIGIN = Pattern.compile("(?m)^ *# (ordered|imported) by (\\S+)$");
@@ -28,7 +28,7 @@ final class CertificateText {
         return "# " + certificate.facts().origin() + "\n";
     }
 
-    /** All certificates in a text, each checked anew. What stands before the first comment is skipped. */
+    /** Reads all certificates in a text, and validates each again. Text before the first origin comment is skipped. */
     static List<KeyedCertificate> read(String text) throws UnusableCertificateException {
         List<MatchResult> comments = ORIGIN.matcher(text).results().toList();
         List<KeyedCertificate> found = new ArrayList<>();
@@ -52,7 +52,7 @@ final class CertificateText {
         return KeyedCertificate.of(pem.certificates(), pem.keys().getFirst(), origin);
     }
 
-    /** The same for a renewal, so that it replaces the file. */
+    /** Returns the file name for a set of names. A renewal gets the same name, so that it replaces the file. */
     static String fileName(NameSet names) {
         String first = PrintableText.beginning(names.names().getFirst().replace('*', '_'), 100);
         byte[] hash = Sha256.digest().digest(names.toString().getBytes(StandardCharsets.US_ASCII));

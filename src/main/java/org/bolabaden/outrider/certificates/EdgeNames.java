@@ -10,11 +10,14 @@ import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
 
-/** The host names for which this node's edge ends TLS. Pure. */
+/** Lists the host names for which this node's proxy terminates TLS. */
 public final class EdgeNames {
     private EdgeNames() {}
 
-    /** Those of its http services, discovered ones included; a pattern counts if a certificate can have it. */
+    /**
+     * Returns the host names of all http services, including discovered ones. A wildcard counts if a certificate can
+     * have it.
+     */
     public static Set<String> of(Registry registry) {
         return registry.services().values().stream()
                 .filter(service -> service.section() == Section.HTTP)

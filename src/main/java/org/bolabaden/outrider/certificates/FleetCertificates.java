@@ -2,24 +2,24 @@ package org.bolabaden.outrider.certificates;
 
 import java.util.List;
 
-/** What the orderer may ask of the certificates of the fleet. Safe for use by several threads. */
+/** The certificates of the fleet, as the orderer uses them. Implementations are thread-safe. */
 public interface FleetCertificates {
     /** The one certificate that this node holds for each set of names, expired ones included. */
     List<KeyedCertificate> held();
 
-    /** All configured peers, each with what it told last. */
+    /** Returns all configured peers, each with its last report. */
     List<PeerCertificates> peers();
 
     /**
-     * Takes a new certificate if it beats the one that is held. Blocks until it is on the disk; the proxies and the peers get it
-     * soon after.
+     * Adds a new certificate if it is better than the one held. It blocks until the certificate is on disk; proxies and
+     * peers get it soon after.
      *
-     * @return whether it is held now
+     * @return whether the certificate is held now
      */
     boolean add(KeyedCertificate certificate);
 
     /**
-     * Tells the peers the state of this node's orders from now on.
+     * Sets the state of this node's orders that is reported to its peers.
      *
      * @param orders a JSON object without secrets
      */

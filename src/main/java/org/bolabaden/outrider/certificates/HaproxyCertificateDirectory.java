@@ -15,15 +15,19 @@ import org.bolabaden.outrider.render.Candidate;
 import org.bolabaden.outrider.render.OutputCheck;
 import org.bolabaden.outrider.render.Quoting;
 
-/** The directory that HAProxy's bind names, so that a reload or a restart has the same certificates as the socket gave it. */
+/**
+ * The certificate directory that HAProxy's bind line names. It gives a reloaded or restarted HAProxy the same
+ * certificates that it got over the socket.
+ */
 public final class HaproxyCertificateDirectory {
-    // HAProxy loads in alphabetical order, and shows the first certificate for unknown names.
+    // The placeholder's name sorts first, because HAProxy loads in alphabetical order and presents the first
+    // certificate for unknown names.
     private static final String PLACEHOLDER = "0-placeholder.pem";
     static final String PREFIX = "for-";
 
     private HaproxyCertificateDirectory() {}
 
-    /** Makes the directory before HAProxy judges a file that names it. */
+    /** Returns a check that creates the directory before HAProxy validates a file that names it. */
     public static OutputCheck check() {
         return candidates ->
                 candidates.stream().flatMap(one -> prepare(one).stream()).toList();
@@ -41,7 +45,8 @@ public final class HaproxyCertificateDirectory {
                     || candidate.file().equals(candidate.template().output())) {
                 make(directory);
             } else {
-                // lint and render --dry-run judge a copy. They make nothing outside of it, and need not read the keys.
+                // lint and render --dry-run validate a copy. They create nothing outside its directory, and need no
+                // access to the keys.
                 Path standIn = candidate.file().resolveSibling(CertificatePlaces.HAPROXY_DIRECTORY);
                 make(standIn);
                 Files.writeString(

@@ -11,9 +11,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.haproxy.RuntimeSocket;
 
-/** Makes a running HAProxy serve what its directory of certificates holds, without a reload. It compares first, so it may be repeated. */
+/**
+ * Makes a running HAProxy serve the certificates of its directory, without a reload. It compares before it changes, so
+ * it is safe to repeat.
+ */
 final class HaproxyCertificateSocket {
-    // HAProxy may repeat a line that it takes for a command.
+    // Base64 is removed from error messages, because HAProxy may echo a line of a key that it takes for a command.
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=]{16,}");
 
     private final RuntimeSocket socket;
@@ -24,7 +27,10 @@ final class HaproxyCertificateSocket {
         this.directory = directory;
     }
 
-    /** Does nothing while HAProxy runs a file that does not name the directory: it reads the directory with that file. */
+    /**
+     * Updates HAProxy's certificates. It does nothing while HAProxy's configuration does not name the directory;
+     * HAProxy reads the directory when it loads one that does.
+     */
     void follow(List<KeyedCertificate> certificates) throws IOException {
         if (!lines("show ssl crt-list").contains(directory.toString())) {
             return;
@@ -67,7 +73,7 @@ final class HaproxyCertificateSocket {
         }
     }
 
-    /** HAProxy shows no other fingerprint than SHA-1. */
+    /** Compares certificates by SHA-1, the only fingerprint that HAProxy shows. */
     private static boolean isSame(KeyedCertificate certificate, List<String> shown) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-1")

@@ -18,9 +18,11 @@ import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 
-/** This node's one certificate for each set of names, in memory and in the state directory. Safe for use by several threads. */
+/**
+ * This node's one certificate for each set of names, in memory and in the state directory. The class is thread-safe.
+ */
 final class HeldCertificates {
-    // Of a fleet that has more, something is wrong.
+    // The limit on certificates. A fleet that has more has a fault.
     static final int MOST = 1_000;
 
     private final Path directory;
@@ -31,9 +33,10 @@ final class HeldCertificates {
     private volatile List<KeyedCertificate> all = List.of();
 
     /**
-     * Reads what is on the disk.
+     * Reads the saved certificates from disk.
      *
-     * @param delivered the proxies' files; they are read if the state directory was lost or damaged, so that a start takes no certificate away
+     * @param delivered the proxies' files; they are read if the state directory was lost or damaged, so that a start
+     *     loses no certificate
      */
     HeldCertificates(Path stateDirectory, List<Path> delivered, EventSink events, Instant now) {
         this.directory = stateDirectory.resolve("certificates").resolve("held");
@@ -75,7 +78,7 @@ final class HeldCertificates {
                 .reason(file + ": " + why + "; the certificate is taken from a proxy's file or from a peer"));
     }
 
-    /** In the order of their names. */
+    /** Returns all certificates, sorted by their names. */
     List<KeyedCertificate> all() {
         return all;
     }
@@ -84,7 +87,7 @@ final class HeldCertificates {
         return all.stream().map(KeyedCertificate::facts).toList();
     }
 
-    /** Whether that certificate would be taken. */
+    /** Returns whether the offered certificate would be accepted: it is for new names, or better than the one held. */
     synchronized boolean wants(CertificateFacts offered, Instant now) {
         KeyedCertificate present = held.get(offered.names());
         return present == null ? held.size() < MOST : NewestValid.at(now).compare(offered, present.facts()) > 0;
@@ -112,7 +115,7 @@ final class HeldCertificates {
         return wanted;
     }
 
-    /** Forgets all others, and writes what the disk has refused so far. */
+    /** Drops all certificates that the predicate does not keep, and retries writes that have failed. */
     synchronized void retain(Predicate<CertificateFacts> kept) {
         facts().stream().filter(kept.negate()).forEach(gone -> {
             held.remove(gone.names());

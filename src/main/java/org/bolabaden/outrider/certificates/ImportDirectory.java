@@ -13,8 +13,8 @@ import org.bolabaden.outrider.secret.PlainFile;
 import org.bolabaden.outrider.secret.SecretFile;
 
 /**
- * {@code certificates.import_dir}. Its files are read once two looks in a row found them unchanged, so that a pair which is being
- * written is not judged. Not thread-safe.
+ * Reads {@code certificates.import_dir}. Its files are read only after two scans in a row found them unchanged, so that
+ * a half-written pair of certificate and key is not reported as a fault. The class is not thread-safe.
  */
 final class ImportDirectory {
     private static final int LARGEST = 1024 * 1024;
@@ -31,7 +31,7 @@ final class ImportDirectory {
         this.origin = CertificateOrigin.importedBy(node);
     }
 
-    /** Its certificates, but for those that are not valid yet. */
+    /** Scans the directory and returns its certificates, except those that are not valid yet. */
     List<KeyedCertificate> look(Instant now) {
         Optional<ImportFiles> files = Optional.of(ImportFiles.in(directory));
         if (files.equals(seen) && !files.equals(read)) {
@@ -44,7 +44,7 @@ final class ImportDirectory {
                 .toList();
     }
 
-    /** Whether the files have changed and wait for another look. */
+    /** Returns whether the files have changed and will be read after another scan. */
     boolean isChanging() {
         return !seen.equals(read);
     }

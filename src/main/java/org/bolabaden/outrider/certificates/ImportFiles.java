@@ -14,18 +14,19 @@ import java.util.regex.Pattern;
 import org.bolabaden.outrider.files.DirectoryListing;
 
 /**
- * The PEM files below a directory as they look from outside. Links are followed, as certbot and Kubernetes lay them.
+ * The PEM files below a directory, with their metadata but not their content. Links are followed, because certbot and
+ * Kubernetes use them.
  *
- * @param unreadable why each of these directories cannot be listed
+ * @param unreadable why each of these paths cannot be listed or read
  */
 record ImportFiles(SortedMap<Path, Stamp> stamps, Map<Path, String> unreadable) {
     private static final int DEEPEST = 4;
     private static final int MOST_ENTRIES = 10_000;
     private static final Pattern PEM = Pattern.compile("(?i)[^.].*\\.(pem|crt|cer|cert|key)");
-    // Where lego and certbot keep their accounts' keys and earlier certificates.
+    // These directories are skipped: lego and certbot keep account keys and earlier certificates in them.
     private static final Set<String> SKIPPED = Set.of("accounts", "archive", "archives", "csr");
 
-    /** Changes when the file is written, replaced, or given other permissions. */
+    /** A file's metadata, which changes when the file is written, replaced or given other permissions. */
     record Stamp(Map<String, Object> attributes) {}
 
     static ImportFiles in(Path directory) {

@@ -17,10 +17,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds the certificates and their keys among the files of a directory, by content and not by name, so that every layout works. Pure.
+ * Finds the certificates and their keys among the files of a directory, by content and not by name, so that every
+ * layout works.
  *
- * <p>A chain is put together from the issuers in the same file, then from those in the same directory. So certbot's {@code cert.pem}
- * comes to the same as its {@code fullchain.pem}, and the order in a file does not matter.
+ * <p>A chain is put together from the issuers in the same file, then from those in the same directory. So certbot's
+ * {@code cert.pem} gives the same chain as its {@code fullchain.pem}, and the order in a file does not matter.
  */
 final class ImportedPairs {
     private static final int LONGEST_CHAIN = 6;
@@ -30,7 +31,10 @@ final class ImportedPairs {
     private final List<KeyedCertificate> found = new ArrayList<>();
     private final Map<Path, String> refused = new TreeMap<>();
 
-    /** Certificates that had expired at that time cause no complaint: they are leftovers. */
+    /**
+     * Pairs the certificates with their keys. An unusable certificate that has already expired is ignored as a
+     * leftover.
+     */
     ImportedPairs(Map<Path, PemText> files, CertificateOrigin origin, Instant now) {
         this.files = files;
         this.origin = origin;
@@ -49,7 +53,10 @@ final class ImportedPairs {
         return refused;
     }
 
-    /** {@code openssl req -x509} marks a server's own certificate as an authority, so host names count too. */
+    /**
+     * Returns whether the certificate is a server's. {@code openssl req -x509} marks a server's certificate as a CA, so
+     * having host names counts too.
+     */
     private static boolean isLeaf(X509Certificate one) {
         return one.getBasicConstraints() < 0 || NameSet.in(one).isPresent();
     }
@@ -70,7 +77,7 @@ final class ImportedPairs {
         }
     }
 
-    /** Without the root, which clients must have themselves. */
+    /** Builds the chain without the root, which clients must have themselves. */
     private List<X509Certificate> chain(Path file, X509Certificate leaf) {
         List<X509Certificate> chain = new ArrayList<>(List.of(leaf));
         while (chain.size() < LONGEST_CHAIN && !CertificateChecks.isRoot(chain.getLast())) {
@@ -93,7 +100,10 @@ final class ImportedPairs {
         return chain;
     }
 
-    /** Trying a key takes a signature, and the right one mostly has the most similar path. */
+    /**
+     * Sorts the files by the similarity of their paths. Trying a key costs a signature, and the right key usually has
+     * the most similar path.
+     */
     private Stream<Map.Entry<Path, PemText>> nearestFirst(Path file) {
         char[] path = file.toString().toCharArray();
         return files.entrySet().stream().sorted(Comparator.comparingInt(other -> {

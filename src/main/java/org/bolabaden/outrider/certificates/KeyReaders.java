@@ -14,10 +14,12 @@ import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.files.DurableDirectory;
 
 /**
- * Who may read the keys in a proxy's directory. The proxy often runs as another user than Outrider, so the directory says it:
+ * Decides who may read the keys in a proxy's directory. The proxy often runs as another user than Outrider, so the
+ * directory's permissions decide:
  *
  * <ul>
- *   <li>A directory that only its owner and group may enter (0750), or that hands its group down (g+s), shares the keys with that group.
+ *   <li>A directory that only its owner and group may enter (0750), or that passes on its group (g+s), shares the keys
+ *       with that group.
  *   <li>In any other directory the keys are for Outrider's user alone (0600).
  * </ul>
  *
@@ -55,7 +57,10 @@ record KeyReaders(Optional<Integer> group, boolean closed) {
         open(directory, "rwx", "r-x");
     }
 
-    /** If Outrider may not give the file to the group, the closed directory around it keeps the others out. */
+    /**
+     * Sets a file's permissions. If Outrider may not give the file to the group, it is made readable by all, but only
+     * inside a directory that keeps other users out.
+     */
     private void open(Path file, String owner, String reader) throws IOException {
         String rest = "------";
         if (group.isPresent() && isGivenTo(group.get(), file)) {

@@ -29,7 +29,7 @@ public final class KeyedCertificate {
     }
 
     /**
-     * Checks names, chain and key. Dates are for {@link NewestValid} to judge.
+     * Validates the names, the chain and the key. {@link NewestValid} judges the dates.
      *
      * @param chain the server's certificate, then each issuer
      */
@@ -78,7 +78,7 @@ public final class KeyedCertificate {
         return chainPem;
     }
 
-    /** As PKCS#8. */
+    /** Returns the private key as PKCS#8 in PEM. */
     String keyPem() {
         return keyPem;
     }

@@ -41,7 +41,7 @@ public record NameSet(List<String> names) implements Comparable<NameSet> {
         return new NameSet(List.copyOf(names));
     }
 
-    /** The host names of a certificate; empty: it has none. */
+    /** Returns the host names of a certificate, or empty if it has none. */
     public static Optional<NameSet> in(X509Certificate certificate) {
         try {
             return Optional.of(CertificateChecks.names(certificate));
@@ -50,7 +50,7 @@ public record NameSet(List<String> names) implements Comparable<NameSet> {
         }
     }
 
-    /** Whether a set may hold that text. */
+    /** Returns whether the text is a host name or wildcard that a certificate can have. */
     public static boolean isName(String text) {
         String host = text.startsWith(WILD) ? text.substring(WILD.length()) : text;
         return HostName.isValid(host) && !HostName.isAddress(host);

@@ -9,14 +9,15 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
- * Decides between certificates for the same names, alike on every node. Pure.
+ * Decides between certificates for the same names, in the same way on every node.
  *
- * <p>A valid certificate beats one that is not valid yet, which beats an expired one. Then the latest {@code notBefore} wins, then
- * the fingerprint. By {@code notAfter}, a leaked certificate of 90 days would outlive its replacement of 45. Of two copies of one
- * certificate the longer chain wins, so that a forgotten issuer can be added.
+ * <p>A valid certificate beats one that is not valid yet, which beats an expired one. Then the latest {@code notBefore}
+ * wins, then the fingerprint. If {@code notAfter} decided, a leaked certificate of 90 days would beat its replacement
+ * of 45. Of two copies of one certificate the longer chain wins, so that a forgotten issuer can be added.
  */
 public final class NewestValid {
-    // A node whose clock is a little behind still takes a certificate that was issued this second.
+    // The tolerance for clock skew, so that a node whose clock is a little behind accepts a certificate that was just
+    // issued.
     static final Duration CLOCK_SLACK = Duration.ofHours(1);
 
     private enum Validity {
@@ -35,7 +36,7 @@ public final class NewestValid {
                 .thenComparing(CertificateFacts::issuers);
     }
 
-    /** The winner for each set of names. */
+    /** Returns the best certificate for each set of names. */
     public static SortedMap<NameSet, CertificateFacts> of(Collection<CertificateFacts> all, Instant now) {
         SortedMap<NameSet, CertificateFacts> winners = new TreeMap<>();
         all.forEach(one -> winners.merge(one.names(), one, BinaryOperator.maxBy(at(now))));

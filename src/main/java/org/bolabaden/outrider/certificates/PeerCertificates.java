@@ -4,14 +4,15 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What is known here of one peer's certificates.
+ * What this node knows of one peer's certificates.
  *
- * @param report what it told this process last; empty: it has not answered yet, or it has no {@code certificates:}
+ * @param report the peer's last report to this process; empty if it has not answered yet or has no
+ *     {@code certificates:}
  */
 public record PeerCertificates(NodeName node, Contact contact, Optional<CertificateReport> report) {
     /** Whether the peer answers. */
     public enum Contact {
-        /** It has not been asked often enough to tell. */
+        /** The peer has not been polled often enough to tell whether it answers. */
         UNKNOWN,
         UP,
         DOWN

@@ -15,13 +15,15 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Fetches from the peers what beats this node's own certificates. What a peer says of a certificate only decides whether it is fetched:
- * it is taken by what it really is. Not thread-safe.
+ * Fetches from peers the certificates that are better than this node's. A peer's description of a certificate only
+ * decides whether it is fetched; the certificate itself is validated before it is accepted. The class is not
+ * thread-safe.
  */
 final class PeerFetches {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
-    // A certificate that was replaced while it was asked for is no news.
+    // A failure is reported only after three attempts, because a certificate may simply have been replaced during the
+    // request.
     private static final int FAILURES_TO_REPORT = 3;
 
     private final CertificatePeers peers;
@@ -37,7 +39,7 @@ final class PeerFetches {
         this.held = held;
     }
 
-    /** Fetches all that is due. A peer that fails is asked for nothing more in this call. */
+    /** Fetches all certificates that are due. A peer that fails is not asked again in this call. */
     void fetch(Predicate<CertificateFacts> worthKeeping, Instant now) throws InterruptedException {
         List<Offer> offers = offers(worthKeeping, now);
         Set<NodeName> failing = new HashSet<>();
@@ -54,7 +56,7 @@ final class PeerFetches {
         failed.keySet().removeIf(offer -> !offers.contains(offer) || !held.wants(offer.certificate(), now));
     }
 
-    /** The best first. */
+    /** Returns the peers' certificates that this node wants, the best first. */
     private List<Offer> offers(Predicate<CertificateFacts> worthKeeping, Instant now) {
         return peers.all().stream()
                 .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)
@@ -87,7 +89,7 @@ final class PeerFetches {
         failed.put(offer, new Failed(times, System.nanoTime() + pause, why));
     }
 
-    /** One for each peer. */
+    /** Returns one problem for each peer from which fetching keeps failing. */
     List<CertificateProblem> problems() {
         Map<NodeName, CertificateProblem> byPeer = new TreeMap<>();
         failed.forEach((offer, last) -> {

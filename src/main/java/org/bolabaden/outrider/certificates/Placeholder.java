@@ -10,8 +10,9 @@ import java.util.HexFormat;
 import org.bolabaden.outrider.tls.Der;
 
 /**
- * A self-signed certificate for a name that cannot exist. HAProxy refuses an empty directory of certificates, and does not let go of
- * the first one that it loaded. The JDK has no public way to make a certificate.
+ * A self-signed certificate for a name that cannot exist. HAProxy refuses an empty directory of certificates, and never
+ * releases the first one that it loaded. The DER is built by hand, because the JDK has no public API for making a
+ * certificate.
  */
 final class Placeholder {
     private static final byte[] NAME = "no-certificate.outrider.invalid".getBytes(StandardCharsets.US_ASCII);
@@ -24,7 +25,7 @@ final class Placeholder {
 
     private Placeholder() {}
 
-    /** A new one with its key, as PEM. */
+    /** Returns a new placeholder certificate with its key, as PEM. */
     static String make() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -42,7 +43,7 @@ final class Placeholder {
         }
     }
 
-    /** TBSCertificate of RFC 5280. */
+    /** Builds the TBSCertificate of RFC 5280. */
     private static byte[] body(byte[] publicKey) {
         byte[] version3AndSerial1 = hex("a003020102020101");
         byte[] commonName = sequence(Der.element(SET, sequence(hex("0603550403"), Der.element(UTF8, NAME))));

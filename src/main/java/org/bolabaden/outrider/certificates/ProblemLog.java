@@ -10,7 +10,10 @@ import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.overview.CauseSource;
 
-/** The present problems of one thread's work: each is an event when it begins, and a cause for {@code status} while it lasts. */
+/**
+ * The current certificate problems of one thread. Each causes an event when it begins and when it ends, and appears in
+ * {@code status} while it lasts.
+ */
 public final class ProblemLog implements CauseSource {
     private final EventSink events;
     private volatile List<CertificateProblem> present = List.of();
@@ -19,7 +22,7 @@ public final class ProblemLog implements CauseSource {
         this.events = events;
     }
 
-    /** These are all that there are now. */
+    /** Replaces the list of current problems, and emits events for those that began or ended. */
     public void set(List<CertificateProblem> now) {
         List<CertificateProblem> before = present;
         present = List.copyOf(now);

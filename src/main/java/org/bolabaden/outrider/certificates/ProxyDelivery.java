@@ -34,7 +34,7 @@ final class ProxyDelivery {
     private record Told(List<KeyedCertificate> certificates, long worker) {}
 
     /**
-     * Writes nothing yet.
+     * Creates the delivery without writing anything.
      *
      * @param worker the process id of HAProxy's worker; empty while it does not answer
      */
@@ -49,7 +49,7 @@ final class ProxyDelivery {
         this.worker = worker;
     }
 
-    /** Returns what went wrong; that is tried again with the next call. */
+    /** Gives the certificates to the proxies, and returns the problems. What failed is retried in the next call. */
     List<CertificateProblem> deliver(List<KeyedCertificate> certificates) {
         List<CertificateProblem> problems = new ArrayList<>();
         if (!certificates.equals(written) || System.nanoTime() - writtenUntil >= 0) {
@@ -62,7 +62,7 @@ final class ProxyDelivery {
             written = certificates;
             writtenUntil = System.nanoTime() + (problems.isEmpty() ? COMPARE_AGAIN.toNanos() : 0);
         }
-        tell(certificates).ifPresent(problems::add);
+        updateHaproxy(certificates).ifPresent(problems::add);
         return problems;
     }
 
@@ -79,7 +79,7 @@ final class ProxyDelivery {
         }
     }
 
-    private Optional<CertificateProblem> tell(List<KeyedCertificate> certificates) {
+    private Optional<CertificateProblem> updateHaproxy(List<KeyedCertificate> certificates) {
         Optional<Told> now = worker.get().map(pid -> new Told(certificates, pid));
         if (haproxy.isEmpty() || socket.isEmpty() || now.isEmpty() || now.equals(told)) {
             return Optional.empty();

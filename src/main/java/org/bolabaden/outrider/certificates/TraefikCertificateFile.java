@@ -19,9 +19,10 @@ final class TraefikCertificateFile {
     private TraefikCertificateFile() {}
 
     /**
-     * Writes it, unless Traefik could not read it: then Traefik would read no other file of the directory either.
+     * Writes the file, unless Traefik could not read it. An unreadable file would make Traefik ignore the whole
+     * directory.
      *
-     * @param port where Traefik takes HTTPS, which tells its user
+     * @param port Traefik's HTTPS port, whose listener shows which user Traefik runs as
      */
     static void write(Path file, List<KeyedCertificate> certificates, int port) throws IOException {
         if (certificates.isEmpty()) {
@@ -40,7 +41,10 @@ final class TraefikCertificateFile {
         readers.write(file, text(certificates));
     }
 
-    /** Empty if the listener is root or the file's owner, or if there is none in this network. */
+    /**
+     * Returns the user that listens on the port. It is empty if that is root or the file's owner, or if no listener is
+     * visible in this network.
+     */
     private static Optional<Integer> otherUser(Path file, int port) {
         try {
             Object owner = Files.getAttribute(Files.exists(file) ? file : Path.of("/proc/self"), "unix:uid");

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.certificates;
 
-/** Says why a certificate cannot be served, in words of our own: the message never quotes a key. */
+/** Says why a certificate cannot be served. The message is Outrider's own, and never quotes a key. */
 public final class UnusableCertificateException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -3,8 +3,8 @@ package org.bolabaden.outrider.cli;
 import java.time.Duration;
 
 /**
- * How much longer {@code redeploy} waits for a new container. The time in which Docker calls the container starting does not count against
- * the patience: its first health check comes only after a whole interval, which may be longer.
+ * How much longer {@code redeploy} waits for a new container. The time in which Docker calls the container starting
+ * does not count against the patience: its first health check comes only after a whole interval, which may be longer.
  *
  * @param patience what is left of the time for a container that is not starting
  * @param total what is left of the time for any container

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.files.Sha256;
 import org.bolabaden.outrider.registry.DistributionSettings;
 
 /**
- * The directories with the files of commits: {@code exports/COMMIT-SOURCE}, and the link {@code current} to the one that
- * counts. A directory appears as a whole, and on the disk, before the link points to it.
+ * The directories with the files of commits: {@code exports/COMMIT-SOURCE}, and the link {@code current} to the one in
+ * use. A directory is complete and flushed to disk before the link points to it.
  */
 final class Checkouts {
     private static final String UNFINISHED = ".unfinished";
@@ -34,20 +34,20 @@ final class Checkouts {
         this.current = home.resolve("current");
     }
 
-    /** The present one: which commit, pulled from where, since when. */
+    /** The current checkout: its commit, where it was pulled from, and since when it is current. */
     record Present(String commit, String source, Instant since) {
-        /** Whether it is that commit, as these settings would take it. */
+        /** Returns whether this checkout is the given commit, pulled with these settings. */
         boolean is(String other, DistributionSettings.Git wanted) {
             return commit.equals(other) && isOf(wanted);
         }
 
-        /** Whether these settings would take it from where it came from. */
+        /** Returns whether this checkout came from the source that these settings name. */
         boolean isOf(DistributionSettings.Git wanted) {
             return source.equals(sourceOf(wanted));
         }
     }
 
-    /** The present one; empty when nothing was fetched yet. */
+    /** Returns the current checkout, or empty if nothing has been fetched yet. */
     Optional<Present> present() {
         try {
             String name = current.toRealPath().getFileName().toString();
@@ -62,7 +62,7 @@ final class Checkouts {
         }
     }
 
-    /** An empty directory to write a commit's files into. */
+    /** Creates an empty directory for a commit's files. */
     Path begin() throws IOException {
         DurableDirectory.makePrivate(all);
         Path next = all.resolve(UNFINISHED);
@@ -70,9 +70,12 @@ final class Checkouts {
         return Files.createDirectory(next, DurableDirectory.PRIVATE);
     }
 
-    /** What was written is that commit, and counts from now on; of the others the one before is kept. */
+    /**
+     * Makes the written directory the current checkout of the commit. Of the older checkouts, only the previous one is
+     * kept.
+     */
     void commit(Path written, String commit, DistributionSettings.Git wanted) throws IOException {
-        // git writes them as the umask has it.
+        // Make the files private, because git creates them according to the umask.
         PrivateFiles.closeTree(written);
         flush(written);
         Path target = all.resolve(commit + "-" + sourceOf(wanted));
@@ -104,7 +107,10 @@ final class Checkouts {
         }
     }
 
-    /** Tells repositories, branches, paths and rules apart: another one is another export, though the commit be the same. */
+    /**
+     * Hashes the repository, branch, path and signers file, so that a change of any of them gives a new checkout even
+     * for the same commit.
+     */
     private static String sourceOf(DistributionSettings.Git wanted) {
         String all = String.join(
                 "\n",

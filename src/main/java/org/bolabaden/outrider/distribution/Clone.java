@@ -13,17 +13,17 @@ import org.bolabaden.outrider.observe.QuotableText;
 import org.bolabaden.outrider.registry.DistributionSettings;
 
 /**
- * Our bare, shallow clone. It is a cache and no more: what serves is in the {@link Checkouts}, so that it may be thrown away
- * whenever something about it seems wrong.
+ * Outrider's bare, shallow clone of the registry's repository. It is only a cache: the files in use are in the
+ * {@link Checkouts}, so the clone may be deleted whenever it seems broken.
  */
 final class Clone {
-    /** How far back commits are fetched: enough to tell a branch that went on from one that was rewritten. */
+    /** How far back commits are fetched: enough to tell a branch that advanced from one that was rewritten. */
     static final int DEPTH = 50;
 
     private static final int SHA1_DIGITS = 40;
     private static final String HEAD = "refs/outrider/head";
 
-    // git may warn on the same output.
+    // The hash is searched for on a line of its own, because git may print warnings to the same output.
     private static final Pattern COMMIT = Pattern.compile("(?m)^[0-9a-f]{40,64}$");
 
     private final Git git;
@@ -32,7 +32,10 @@ final class Clone {
 
     private final String hash;
 
-    /** For a repository that has that commit: its length tells the hash, whose default changes with git 3.0. */
+    /**
+     * Creates the clone for a repository that has this commit. The commit's length gives the hash algorithm, whose
+     * default changes in git 3.0.
+     */
     Clone(Git git, Git.Call call, Path home, String commit) {
         this.hash = commit.length() == SHA1_DIGITS ? "sha1" : "sha256";
         this.git = git;
@@ -63,32 +66,35 @@ final class Clone {
                             "--",
                             directory.toString()));
         }
-        here(
+        runOnClone(
                 "git fetch",
                 call,
                 "fetch --quiet --no-tags --no-recurse-submodules --no-write-fetch-head --force --depth=" + DEPTH
                         + " --",
                 wanted.repo(),
                 "+refs/heads/" + wanted.branch() + ":" + HEAD);
-        String said = here("git rev-parse", call, "rev-parse --verify", HEAD + "^{commit}");
-        Matcher commit = COMMIT.matcher(said);
+        String output = runOnClone("git rev-parse", call, "rev-parse --verify", HEAD + "^{commit}");
+        Matcher commit = COMMIT.matcher(output);
         if (!commit.find()) {
             throw FetchException.failed("git rev-parse: no commit in its answer");
         }
         return commit.group();
     }
 
-    /** Whether the branch went on from that commit; a commit that is too far back counts as not. */
+    /**
+     * Returns whether the given commit is an ancestor of the branch. One that is beyond the fetched depth counts as
+     * not.
+     */
     boolean wentOnFrom(String before) {
         try {
-            here("git merge-base", call, "merge-base --is-ancestor", before, HEAD);
+            runOnClone("git merge-base", call, "merge-base --is-ancestor", before, HEAD);
             return true;
         } catch (FetchException not) {
             return false;
         }
     }
 
-    /** Requires a good ssh signature by one of the allowed signers; one by any other means is none. */
+    /** Requires a valid ssh signature by one of the allowed signers. Other kinds of signature do not count. */
     void verify(String commit, Path allowedSigners) throws FetchException {
         if (!Files.isReadable(allowedSigners)) {
             throw FetchException.refused("allowed_signers_file " + QuotableText.missing(allowedSigners)
@@ -96,7 +102,7 @@ final class Clone {
                     + " this user");
         }
         try {
-            here(
+            runOnClone(
                     "git verify-commit",
                     call,
                     "-c gpg.minTrustLevel=fully -c gpg.program=/bin/false -c gpg.x509.program=/bin/false -c",
@@ -109,12 +115,14 @@ final class Clone {
         }
     }
 
-    /** The files below the path. */
+    /** Lists the commit's files below the configured path. */
     CommitFiles tree(String commit, DistributionSettings.Git wanted) throws FetchException {
-        List<String> words = new ArrayList<>(List.of(commit));
-        wanted.path().ifPresent(path -> words.addAll(List.of("--", path)));
-        String listing = here("git ls-tree", call, "ls-tree -r -l -z --full-tree", words.toArray(String[]::new));
-        // In bytes, as it was cut: half as many characters may be all that there is room for.
+        List<String> arguments = new ArrayList<>(List.of(commit));
+        wanted.path().ifPresent(path -> arguments.addAll(List.of("--", path)));
+        String listing =
+                runOnClone("git ls-tree", call, "ls-tree -r -l -z --full-tree", arguments.toArray(String[]::new));
+        // The length is compared in bytes, because the output is cut in bytes: half as many characters may already fill
+        // it.
         if (listing.getBytes(StandardCharsets.UTF_8).length >= Git.MOST_OUTPUT / 2) {
             throw FetchException.refused(
                     "has too many files; keep the registry in a directory of its own and set path");
@@ -132,34 +140,35 @@ final class Clone {
     void export(String commit, DistributionSettings.Git wanted, Path into) throws FetchException {
         Git.Call indexed =
                 call.with("GIT_INDEX_FILE", directory.resolve("export.index").toString());
-        here(
+        runOnClone(
                 "git read-tree",
                 indexed,
                 "read-tree",
                 wanted.path().map(path -> commit + ":" + path).orElse(commit));
-        here(
+        runOnClone(
                 "git checkout-index",
                 indexed.with("GIT_WORK_TREE", into.toAbsolutePath().toString()),
                 "checkout-index --all --force",
                 "--prefix=" + into.toAbsolutePath() + "/");
     }
 
-    /** Packs what is needed and drops what is not, when there is much of it. */
+    /** Runs git's garbage collection, if enough objects have accumulated. */
     void tidy() {
         try {
-            here("git gc", call, "-c gc.auto=500 -c gc.autoDetach=false -c gc.pruneExpire=now gc --auto --quiet");
+            runOnClone("git gc", call, "-c gc.auto=500 -c gc.autoDetach=false -c gc.pruneExpire=now gc --auto --quiet");
         } catch (FetchException later) {
-            // A clone that is beyond tidying is beyond fetching too, and then made anew.
+            // The failure is ignored: a clone that is too broken to clean up also fails to fetch, and is then
+            // recreated.
         }
     }
 
     /**
      * Runs git on the clone.
      *
-     * @param command with options that have no spaces
-     * @param more words that may have some
+     * @param command the command with options that contain no spaces
+     * @param more further arguments, which may contain spaces
      */
-    private String here(String what, Git.Call with, String command, String... more) throws FetchException {
+    private String runOnClone(String what, Git.Call with, String command, String... more) throws FetchException {
         List<String> all = new ArrayList<>(List.of("--git-dir=" + directory.toAbsolutePath()));
         all.addAll(List.of(command.split(" ")));
         all.addAll(List.of(more));

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.PrintableText;
 
 /**
- * The files of a commit below the path that is wanted, as git lists them, before any of them is written.
+ * The files of a commit below the configured path, as git lists them before any is written.
  *
- * <p>Links and submodules are refused and not left out: a {@code services.d} that is one would be an include that matches
- * nothing, and its services would be gone without a mistake.
+ * <p>Links and submodules are refused instead of skipped. If {@code services.d} were one, its include would match
+ * nothing, and its services would vanish without an error.
  */
 record CommitFiles(List<Entry> entries) {
-    /** More is no registry; whoever keeps more in the same repository sets {@code path}. */
+    /** The limits of a registry. A user who keeps more in the same repository must set {@code path}. */
     static final int MOST_FILES = 10_000;
 
     static final long MOST_BYTES = 64L << 20;
@@ -28,7 +28,7 @@ record CommitFiles(List<Entry> entries) {
             Pattern.compile("([0-7]{6}) (\\w+) [0-9a-f]+ +([0-9]{1,18}|-)\t(.*)", Pattern.DOTALL);
     private static final String REMEDY = "; mend it, or keep the registry in a directory of its own and set path";
 
-    /** One of them. */
+    /** One file in a commit's listing. */
     record Entry(String mode, long bytes, String name) {}
 
     CommitFiles {
@@ -46,13 +46,13 @@ record CommitFiles(List<Entry> entries) {
     private static Entry entry(String listed) {
         Matcher line = LINE.matcher(listed);
         if (!line.matches()) {
-            // Not left out: nothing is exported that was not judged.
+            // An unparsable entry is kept and later refused, so that nothing is exported without being checked.
             return new Entry(UNKNOWN, 0, listed);
         }
         return new Entry(line.group(1), line.group(3).equals("-") ? 0 : Long.parseLong(line.group(3)), line.group(4));
     }
 
-    /** Why it is not taken; empty: it is. */
+    /** Returns why the commit is refused, or empty if it is acceptable. */
     Optional<String> fault() {
         if (entries.size() > MOST_FILES) {
             return Optional.of("has more than " + MOST_FILES + " files" + REMEDY);
@@ -87,7 +87,7 @@ record CommitFiles(List<Entry> entries) {
         return PrintableText.escaped(entry.name(), LONGEST_SHOWN);
     }
 
-    /** Names that are one file on some machines and two on others. */
+    /** Finds names that differ only in case, which are one file on some machines and two on others. */
     private Optional<String> collision() {
         Map<String, String> seen = new HashMap<>();
         for (Entry entry : entries) {

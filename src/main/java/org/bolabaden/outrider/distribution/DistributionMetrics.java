@@ -7,13 +7,13 @@ import org.bolabaden.outrider.observe.SampledMeters;
 import org.bolabaden.outrider.registry.running.RegistryStage;
 
 /**
- * {@code outrider_registry_info{version}}, {@code outrider_distribution_fetches_total{result}} and, while something is
- * pulled, {@code outrider_distribution_last_success_timestamp_seconds}.
+ * The metrics {@code outrider_registry_info{version}}, {@code outrider_distribution_fetches_total{result}} and, while a
+ * repository is configured, {@code outrider_distribution_last_success_timestamp_seconds}.
  */
 public final class DistributionMetrics {
     private DistributionMetrics() {}
 
-    /** Shows them. */
+    /** Registers the metrics of distribution. */
     public static void register(RegistryStage registry, DistributionStage distribution, SampledMeters meters) {
         meters.gauges(
                 "outrider.registry.info",

@@ -24,15 +24,15 @@ import org.bolabaden.outrider.registry.yaml.ConfigurationError;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 
 /**
- * Has the registry pulled on its interval and when it is asked to, and tells each fault once, and its end. Whether what came
- * takes effect is decided as for any change of the files: by {@link RegistryStage}.
+ * Pulls the registry at its interval and on request, and reports each fault once and its end. {@link RegistryStage}
+ * decides whether the pulled files take effect, as for any change of the files.
  */
 public final class DistributionStage implements Stage {
-    /** How long one who asks for a look waits for it: within what callers of the HTTP interface wait. */
+    /** How long a caller waits for a requested fetch. It is shorter than the time that clients of the API wait. */
     static final Duration LONGEST_FETCH = Duration.ofSeconds(20);
 
     private static final Duration SLICE = Duration.ofSeconds(5);
-    // Each git command has its own deadline, at most ten minutes, and a look has twenty of them.
+    // A turn may be very long: each git command has a deadline of up to ten minutes, and a fetch runs up to twenty.
     private static final Duration LONGEST_TURN = Duration.ofHours(4);
 
     private final ConfigurationDirectory files;
@@ -49,16 +49,19 @@ public final class DistributionStage implements Stage {
     private volatile Optional<Instant> lastSuccess;
     private volatile Set<Path> conflicts = Set.of();
     private volatile Runnable changed = () -> {};
-    // Of its thread.
-    private long lastLook;
+    // When the last fetch began. Only the stage's thread uses this field.
+    private long lastFetch;
 
-    /** Reads something that is configured. */
+    /** An action that reads configuration files. */
     @FunctionalInterface
     public interface Reading<T> {
         T read() throws ConfigurationException;
     }
 
-    /** Knows what is here; when nothing is and something is to be pulled, that is tried once, before this returns. */
+    /**
+     * Creates the stage. If a repository is configured and nothing has been fetched yet, it tries one fetch before it
+     * returns.
+     */
     public DistributionStage(ConfigurationDirectory files, Path stateDir, EventSink events, InstantSource clock) {
         this.files = files;
         this.pull = new Pull(DistributionSettings.home(stateDir), System.getenv());
@@ -74,14 +77,14 @@ public final class DistributionStage implements Stage {
         this.lastSuccess = pull.here().map(Pull.Here::at);
         read();
         if (settings.git().isPresent() && pull.here().isEmpty()) {
-            rounds.run(this::look);
+            rounds.run(this::fetch);
         }
     }
 
     /**
-     * Reads what needs what is here.
+     * Runs a reading that depends on the fetched files.
      *
-     * @throws ConfigurationException of the reading, with what may be the cause
+     * @throws ConfigurationException the reading's mistakes, plus the last fetch error as their possible cause
      */
     public <T> T explaining(Reading<T> reading) throws ConfigurationException {
         try {
@@ -97,15 +100,15 @@ public final class DistributionStage implements Stage {
     }
 
     /**
-     * To be called before the start.
+     * Sets the listener for new commits. Call it before the start.
      *
-     * @param takeIn called when there is something new, on the thread that looks
+     * @param takeIn called on the fetching thread when a new commit has arrived
      */
     public void connect(Runnable takeIn) {
         changed = takeIn;
     }
 
-    /** Begins to look, at once. */
+    /** Starts the thread, which fetches at once. */
     @Override
     public void start() {
         rounds.ask();
@@ -117,7 +120,7 @@ public final class DistributionStage implements Stage {
         return Stream.of(worker.heartbeat());
     }
 
-    /** The files changed, and distribution.yaml may be one of them. */
+    /** Reads distribution.yaml again after a change of the files, and fetches if its settings have changed. */
     public void reconsider() {
         DistributionSettings before = settings;
         read();
@@ -126,7 +129,7 @@ public final class DistributionStage implements Stage {
         }
     }
 
-    /** Has it looked at now and waits for the result, for 20 s at most; does nothing when nothing is pulled. */
+    /** Fetches now and waits at most 20 s for the result. Does nothing if no repository is configured. */
     public void lookNow() {
         if (settings.git().isEmpty()) {
             return;
@@ -138,12 +141,12 @@ public final class DistributionStage implements Stage {
         }
     }
 
-    /** How changes of the files are to be waited out. */
+    /** Returns how long the file watcher waits for a change to finish, which depends on the method of distribution. */
     public Patience settleTime() {
         return settings.method().writesUnderUs() ? Patience.TRANSFERRED : Patience.PLAIN;
     }
 
-    /** Whether the registry travels between peers. */
+    /** Returns whether the registry is distributed between peers. */
     public boolean isByPeers() {
         return settings.method() == DistributionSettings.Method.PEERS;
     }
@@ -159,12 +162,15 @@ public final class DistributionStage implements Stage {
                 conflicts.stream().map(Path::toString).toList());
     }
 
-    /** When the repository was last looked at without a fault; empty: never, or nothing is pulled. */
+    /**
+     * Returns when the repository was last fetched without a fault. It is empty if never, or if no repository is
+     * configured.
+     */
     Optional<Instant> lastSuccess() {
         return settings.git().flatMap(git -> lastSuccess);
     }
 
-    /** How many looks ended in which way. */
+    /** Returns the number of fetches by result. */
     Map<String, Long> looks() {
         return Map.of("updated", updated.get(), "unchanged", unchanged.get(), "failed", failed.get());
     }
@@ -173,7 +179,7 @@ public final class DistributionStage implements Stage {
         try {
             settings = files.distribution().orElse(DistributionSettings.NONE);
         } catch (ConfigurationException mistakes) {
-            // The registry's load tells them; until they are mended, the last settings hold.
+            // The registry's load reports the mistakes. Until they are fixed, the previous settings stay in force.
         }
         if (settings.git().isEmpty()) {
             error = Optional.empty();
@@ -189,8 +195,8 @@ public final class DistributionStage implements Stage {
     private Duration turn() {
         lookForConflicts();
         if (rounds.isAsked() || !untilDue().isPositive()) {
-            lastLook = System.nanoTime();
-            rounds.run(this::look);
+            lastFetch = System.nanoTime();
+            rounds.run(this::fetch);
         }
         Duration left = untilDue();
         return left.compareTo(SLICE) < 0 ? left : SLICE;
@@ -198,11 +204,11 @@ public final class DistributionStage implements Stage {
 
     private Duration untilDue() {
         return settings.git()
-                .map(git -> git.interval().minusNanos(System.nanoTime() - lastLook))
+                .map(git -> git.interval().minusNanos(System.nanoTime() - lastFetch))
                 .orElse(SLICE);
     }
 
-    private void look() {
+    private void fetch() {
         settings.git().ifPresent(wanted -> {
             try {
                 succeeded(pull.look(wanted), wanted);
@@ -229,13 +235,13 @@ public final class DistributionStage implements Stage {
             }
             case Pull.Look.Fetched fetched -> {
                 updated.incrementAndGet();
-                tell(fetched, wanted);
+                report(fetched, wanted);
                 changed.run();
             }
         }
     }
 
-    private void tell(Pull.Look.Fetched fetched, DistributionSettings.Git wanted) {
+    private void report(Pull.Look.Fetched fetched, DistributionSettings.Git wanted) {
         String from = fetched.before().map(Pull::shortened).orElse("none");
         String to = Pull.shortened(fetched.commit());
         String branch = "branch " + wanted.branch();
@@ -272,7 +278,7 @@ public final class DistributionStage implements Stage {
         conflicts = now;
     }
 
-    /** Ends what is under way, and looks no more. */
+    /** Aborts a running fetch and stops the thread. */
     @Override
     public void close() {
         pull.close();

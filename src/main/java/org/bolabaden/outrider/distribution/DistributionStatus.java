@@ -6,14 +6,14 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.DistributionSettings.Method;
 
 /**
- * How the registry last came here.
+ * How the registry last got to this node.
  *
- * @param method who brings it
- * @param branch that is followed; with git alone, as the next three
- * @param commit whose files are here: what runs is of it, unless the registry says that it is broken, held or rolled back
+ * @param method the method of distribution
+ * @param branch the branch that is followed; only with git, like the next three
+ * @param commit the fetched commit; it is in force unless the registry is broken, held or rolled back
  * @param fetchedAt when that commit was fetched
- * @param remoteError why no newer one can be had; empty: the last look at the repository went well
- * @param conflicts what Syncthing or a peer's edition set aside, because two nodes changed the same file
+ * @param remoteError why the last fetch failed; empty if it succeeded
+ * @param conflicts the conflict copies that Syncthing or a peer's edition made because two nodes changed the same file
  */
 public record DistributionStatus(
         Method method,

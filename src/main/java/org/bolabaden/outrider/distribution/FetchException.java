@@ -1,6 +1,9 @@
 package org.bolabaden.outrider.distribution;
 
-/** Thrown when no new commit can be had; the message is one line with place, fault and remedy, and without a secret. */
+/**
+ * Thrown when a commit cannot be fetched or used. The message is one line with place, fault and remedy, and has no
+ * secret.
+ */
 public final class FetchException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -13,22 +16,22 @@ public final class FetchException extends Exception {
         this.refused = refused;
     }
 
-    /** Something did not work: it may with another try. */
+    /** Returns the exception for a failure that another attempt may overcome. */
     static FetchException failed(String message) {
         return new FetchException(message, false);
     }
 
-    /** Everything worked, and what came is not what may be used. */
+    /** Returns the exception for a commit that was fetched but may not be used. */
     static FetchException refused(String message) {
         return new FetchException(message, true);
     }
 
-    /** The message. */
+    /** Returns the exception's message, which is never null. */
     public String reason() {
         return reason;
     }
 
-    /** Whether it is the commit that is at fault. */
+    /** Returns whether the commit itself is at fault, and not the fetch. */
     boolean isRefusal() {
         return refused;
     }

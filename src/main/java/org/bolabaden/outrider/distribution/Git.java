@@ -10,18 +10,18 @@ import org.bolabaden.outrider.process.Commands.Result;
 
 /** Runs git, one command at a time, each for a bounded time. */
 final class Git implements AutoCloseable {
-    // The listing of as many files as are taken.
+    // The limit on git's output, enough to list the maximum number of files in a registry.
     static final int MOST_OUTPUT = 4 << 20;
 
     private final Commands commands = new Commands(new Commands.Manner(false, Duration.ofMillis(500), MOST_OUTPUT));
 
-    /** One way to call it. */
+    /** The environment and time limit with which git is called. */
     record Call(GitEnvironment access, Duration limit, Map<String, String> besides) {
         Call(GitEnvironment access, Duration limit) {
             this(access, limit, Map.of());
         }
 
-        /** The same with one more variable. */
+        /** Returns this call with one more environment variable. */
         Call with(String name, String value) {
             Map<String, String> more = new HashMap<>(besides);
             more.put(name, value);
@@ -30,16 +30,16 @@ final class Git implements AutoCloseable {
     }
 
     /**
-     * Runs it and returns what it said.
+     * Runs git and returns its output.
      *
-     * @param what is tried, for the error
-     * @param words after the options that each call has
-     * @throws FetchException when it does not end well
+     * @param what the operation's name, for the error message
+     * @param arguments the arguments after the options that every call has
+     * @throws FetchException when git does not exit with 0
      */
-    String run(String what, Call call, List<String> words) throws FetchException {
+    String run(String what, Call call, List<String> arguments) throws FetchException {
         List<String> all = new ArrayList<>(List.of("git"));
         all.addAll(call.access().options());
-        all.addAll(words);
+        all.addAll(arguments);
         Map<String, String> environment = new HashMap<>(call.access().environment());
         environment.putAll(call.besides());
         Result result = commands.run(all, environment, call.limit());
@@ -49,7 +49,7 @@ final class Git implements AutoCloseable {
         throw FetchException.failed(GitErrors.line(what, result));
     }
 
-    /** Ends what runs. */
+    /** Stops a git command that is still running. */
     @Override
     public void close() {
         commands.close();

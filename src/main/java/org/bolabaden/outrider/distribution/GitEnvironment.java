@@ -9,14 +9,14 @@ import java.util.Set;
 import org.bolabaden.outrider.registry.DistributionSettings;
 
 /**
- * With which options and in which environment git runs: with nothing of the machine's or the user's git configuration, no
- * hook, no question to a terminal, and no way to a server but the usual ones.
+ * The options and environment with which git runs. They exclude the machine's and the user's git configuration, hooks,
+ * terminal prompts, and all but the usual protocols.
  *
- * <p>A token is read by the helper below from its file, and from there goes to git through a pipe: neither an argument nor a
- * variable nor a URL ever holds it.
+ * <p>A credential helper reads the token from its file and passes it to git through a pipe, so no argument, variable or
+ * URL ever holds it.
  *
- * @param options before the command
- * @param environment all of it
+ * @param options the options before git's subcommand
+ * @param environment git's complete environment
  */
 record GitEnvironment(List<String> options, Map<String, String> environment) {
     private static final Set<String> INHERITED = Set.of(
@@ -33,8 +33,8 @@ record GitEnvironment(List<String> options, Map<String, String> environment) {
             "no_proxy",
             "NO_PROXY");
     private static final String TOKEN_FILE = "OUTRIDER_TOKEN_FILE";
-    // A user's name in the URL is kept: GitLab's deploy tokens have one of their own, GitHub takes any.
-    // What Windows' editors add is no part of the token: a byte-order mark, the end of the line, the nulls of UTF-16.
+    // The helper keeps a user name from the URL: GitLab's deploy tokens have their own, and GitHub accepts any. It
+    // strips what Windows editors add to the token: a byte-order mark, the line end, and the NULs of UTF-16.
     private static final String TOKEN_HELPER =
             "!f() { [ \"$1\" = get ] || exit 0; grep -q '^username=.' || echo username=outrider;"
                     + " token=$(head -n 1 \"$" + TOKEN_FILE + "\" | tr -d '\\000\\r\\376\\377');"
@@ -46,10 +46,10 @@ record GitEnvironment(List<String> options, Map<String, String> environment) {
     }
 
     /**
-     * The access to one repository.
+     * Returns the options and environment for one repository.
      *
-     * @param home where a host key that is seen for the first time is kept
-     * @param inherited our own environment
+     * @param home the directory in which a host key is saved when it is first seen
+     * @param inherited Outrider's own environment
      */
     static GitEnvironment of(DistributionSettings.Git wanted, Path home, Map<String, String> inherited) {
         List<String> options = new ArrayList<>(List.of(
@@ -57,7 +57,7 @@ record GitEnvironment(List<String> options, Map<String, String> environment) {
                 "-c", "core.symlinks=false",
                 "-c", "core.fsmonitor=false",
                 "-c", "protocol.ext.allow=never",
-                // A redirect would take the token elsewhere.
+                // Redirects are refused, because one would send the token to another server.
                 "-c", "http.followRedirects=false",
                 "-c", "gc.auto=0",
                 "-c", "maintenance.auto=false",
@@ -93,7 +93,7 @@ record GitEnvironment(List<String> options, Map<String, String> environment) {
                 .orElse(command);
     }
 
-    // git hands the command to a shell.
+    // Quotes a word for the shell, through which git runs the ssh command.
     private static String quoted(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }

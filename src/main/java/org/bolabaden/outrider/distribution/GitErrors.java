@@ -7,7 +7,7 @@ import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.observe.ProgramOutput;
 import org.bolabaden.outrider.process.Commands.Result;
 
-/** Makes one line of what git said when it failed: the line that names the fault, what to do, and no secret. */
+/** Turns git's output after a failure into one line that names the fault and the remedy, and has no secret. */
 final class GitErrors {
     private static final Pattern TELLING =
             Pattern.compile("(?:fatal|error|ERROR|remote|ssh): .*|.*(?:Permission denied|verification failed).*");
@@ -40,9 +40,9 @@ final class GitErrors {
     private GitErrors() {}
 
     /**
-     * The line.
+     * Returns the message for a failed git command.
      *
-     * @param what was tried, such as {@code git fetch}
+     * @param what the operation, such as {@code git fetch}
      */
     static String line(String what, Result result) {
         return switch (result) {

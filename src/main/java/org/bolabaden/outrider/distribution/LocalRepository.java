@@ -11,18 +11,21 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.files.DurableDirectory;
 
-/** Lets git read the repository that distribution.yaml names on this machine, whoever owns it; and no other. */
+/** Lets git read the local repository that distribution.yaml names, whichever user owns it, and no other. */
 final class LocalRepository {
     private LocalRepository() {}
 
-    /** The call with a file that says so: {@code safe.directory} on the command line does not reach the process that reads. */
+    /**
+     * Returns the call with a config file that trusts the repository. {@code safe.directory} on the command line would
+     * not reach the subprocess that reads it.
+     */
     static Git.Call trusted(Git.Call call, String repo, Path home) throws IOException {
         String path = repo.startsWith("file://") ? decoded(repo) : repo;
         if (!path.startsWith("/")) {
             return call;
         }
         StringBuilder text = new StringBuilder("[safe]\n");
-        // Where git looks. Some releases compare the path as it was written, some as it really is.
+        // List each path that git tries. Some releases compare the path as it was written, and others the real path.
         for (String ending : List.of("", "/.git", ".git", ".git/.git")) {
             Path place = Path.of(Path.of(path) + ending);
             if (Files.isDirectory(place)) {

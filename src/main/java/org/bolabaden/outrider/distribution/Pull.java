@@ -16,8 +16,8 @@ import org.bolabaden.outrider.registry.DistributionSettings;
 import org.bolabaden.outrider.secret.SecretFile;
 
 /**
- * Looks at a branch, and brings its commit here when it is another one than the last. Level-triggered: each look compares
- * what the branch has with what is here, and remembers nothing between them. For one thread.
+ * Checks a branch, and fetches its commit if it differs from the local one. Each call compares the branch with the
+ * local checkout, and nothing is remembered in between. Only one thread may use it.
  */
 public final class Pull implements AutoCloseable {
     private static final int LONGEST_TOKEN = 4_096;
@@ -29,10 +29,10 @@ public final class Pull implements AutoCloseable {
     private final Git git = new Git();
 
     /**
-     * One that keeps what it fetches there; nothing is read or written yet.
+     * Creates the puller without reading or writing anything.
      *
-     * @param home {@link DistributionSettings#home}
-     * @param environment our own, of which git gets a few variables
+     * @param home the directory for what is fetched, {@link DistributionSettings#home}
+     * @param environment Outrider's environment, of which git gets a few variables
      */
     public Pull(Path home, Map<String, String> environment) {
         this.home = home;
@@ -40,42 +40,43 @@ public final class Pull implements AutoCloseable {
         this.environment = Map.copyOf(environment);
     }
 
-    /** How a look ended well. */
+    /** The result of a successful check of the branch. */
     public sealed interface Look {
         /** The branch's commit. */
         String commit();
 
-        /** It is the one that is here. */
+        /** The branch's commit is the one that is already checked out. */
         record Same(String commit) implements Look {}
 
         /**
-         * It is another one, and is here now.
+         * The branch had a new commit, which is now checked out.
          *
-         * @param before the one that was here
-         * @param rewound whether the branch did not go on from that
+         * @param before the previous commit
+         * @param rewound whether the branch was rewritten, so that it does not descend from the previous commit
          */
         record Fetched(String commit, Optional<String> before, boolean rewound) implements Look {}
     }
 
     /**
-     * What is here.
+     * The commit that is checked out on this node.
      *
-     * @param commit the whole hash
+     * @param commit the full hash
      * @param at when it was fetched
      */
     public record Here(String commit, Instant at) {}
 
-    /** The commit whose files are here; empty: none was fetched yet. */
+    /** Returns the commit that is checked out, or empty if none has been fetched yet. */
     public Optional<Here> here() {
         return exports.present().map(present -> new Here(present.commit(), present.since()));
     }
 
-    // A key is looked at by ssh itself.
+    // Checks the permissions of the token file. ssh checks those of a key file itself.
     private static void requireKept(DistributionSettings.Git wanted) throws FetchException {
         try {
             if (wanted.tokenFile().isPresent()) {
                 SecretFile.requireKept(wanted.tokenFile().get());
-                // git reads it itself; what it says of the server's answer is to be without it.
+                // git reads the token itself. Reading it here registers it as a secret, so that it is hidden in git's
+                // error messages.
                 SecretFile.line(wanted.tokenFile().get(), LONGEST_TOKEN);
             }
         } catch (NoSuchFileException missing) {
@@ -87,9 +88,10 @@ public final class Pull implements AutoCloseable {
     }
 
     /**
-     * Looks now. Blocks for a few times the limit of a command at the most.
+     * Checks the branch now. It blocks for at most a few times the limit of one git command.
      *
-     * @throws FetchException when it cannot be looked at, or what it has may not be used; what is here stays
+     * @throws FetchException when the branch cannot be fetched or its commit may not be used; the current checkout
+     *     stays
      */
     public Look look(DistributionSettings.Git wanted) throws FetchException {
         requireKept(wanted);
@@ -132,7 +134,8 @@ public final class Pull implements AutoCloseable {
             if (failed.isRefusal() || !used) {
                 throw failed;
             }
-            // A clone that was left half-written fails in too many ways to tell them from those of the other side.
+            // Retry with a fresh clone, because a half-written one fails in too many ways to tell them from the
+            // server's failures.
             clone.discard();
             return take(clone, wanted, present);
         }
@@ -165,12 +168,12 @@ public final class Pull implements AutoCloseable {
         return new Look.Fetched(commit, before, rewound);
     }
 
-    /** As people write it. */
+    /** Shortens a commit's hash to 12 digits, for messages. */
     public static String shortened(String commit) {
         return commit.substring(0, Math.min(12, commit.length()));
     }
 
-    /** Ends a look that is under way. */
+    /** Aborts a fetch that is running. */
     @Override
     public void close() {
         git.close();

@@ -3,15 +3,16 @@ package org.bolabaden.outrider.distribution;
 import java.time.Duration;
 
 /**
- * Rounds of work that one thread does and any may ask for. Who asks is served by the next round that begins, so that it saw
- * what was there when it was asked for; all who ask before it begins share it.
+ * Coordinates rounds of work that one thread does and any thread may request. A request is served by the next round
+ * that begins, so that the round sees everything that existed at the request. All requests made before it begins share
+ * it.
  */
 final class WorkRounds {
     private long wanted;
     private long begun;
     private long done;
 
-    /** Asks for a round; its number. */
+    /** Requests a round, and returns its number. */
     synchronized long ask() {
         wanted = begun + 1;
         return wanted;
@@ -30,12 +31,12 @@ final class WorkRounds {
         return done >= number;
     }
 
-    /** Whether a round is asked for that has not begun. */
+    /** Returns whether a requested round has not begun yet. */
     synchronized boolean isAsked() {
         return wanted > begun;
     }
 
-    /** Does a round. */
+    /** Runs one round of work, and wakes the threads that wait for it. */
     void run(Runnable work) {
         synchronized (this) {
             begun++;
@@ -50,7 +51,8 @@ final class WorkRounds {
         }
     }
 
-    // Rounded up, and never 0 for what is not over, which would be for ever; the loops ask again for what is.
+    // Returns at least 1 while any time is left, because wait(0) would wait forever. The callers' loops check again
+    // afterwards.
     private static long millisUntil(long end) {
         long left = end - System.nanoTime();
         return left <= 0 ? 0 : Math.max(1, left / 1_000_000);

@@ -8,15 +8,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.DnsSettings.RecordType;
 
-/** What echo services say together. */
+/** Determines this node's public address by a vote among echo services. */
 public final class AddressVote {
     private AddressVote() {}
 
     /**
-     * The address of that kind that enough of them say; empty: none, or two.
+     * Returns the address of the given type on which enough services agree. It is empty if no address, or more than
+     * one, has enough votes.
      *
-     * @param answers one a service that answered
-     * @param needed how many must say the same
+     * @param answers one address for each service that answered
+     * @param needed how many services must agree
      */
     public static Optional<InetAddress> of(List<InetAddress> answers, RecordType type, int needed) {
         Map<InetAddress, Long> votes = answers.stream()

@@ -1,48 +1,48 @@
 package org.bolabaden.outrider.dns;
 
-/** One change of a zone: one call of its provider. */
+/** One change of a DNS zone, which takes one call to its provider. */
 public sealed interface Change {
-    /** What it is made for. */
+    /** Returns the purpose of the change. */
     Purpose purpose();
 
-    /** Why, for people. */
+    /** Returns the reason for the change, as text for the operator. */
     String reason();
 
-    /** The record that it is about, as it will be or was. */
+    /** Returns the record that is changed: as it will be, or as it was if it is deleted. */
     ZoneRecord record();
 
-    /** What a change is made for. */
+    /** The purpose of a change to a DNS zone. */
     enum Purpose {
-        /** Our record was missing. */
+        /** Creates this node's record, which was missing. */
         PUBLISH,
-        /** Our record said something else. */
+        /** Corrects this node's record, which had other values. */
         CORRECT,
-        /** We have a record too many. */
+        /** Deletes a surplus record of this node. */
         TIDY,
-        /** A record with our address becomes ours. */
+        /** Takes over an unmarked record that has this node's address. */
         ADOPT,
-        /** Others are told that our record is about to go. */
+        /** Marks this node's record as leaving, to tell other nodes that it is about to be deleted. */
         ANNOUNCE,
-        /** It is not about to go any more. */
+        /** Removes the leaving mark from this node's record. */
         STAY,
         WITHDRAW,
-        /** There is no record at all, and ours comes back although it was withdrawn. */
+        /** Restores this node's withdrawn record, because the name has no record at all. */
         RESCUE,
-        /** Others are told that a dead peer's record is about to go. */
+        /** Marks a dead peer's record as leaving, to tell other nodes that it is about to be deleted. */
         ANNOUNCE_PEER,
         WITHDRAW_PEER
     }
 
-    /** A new record. */
+    /** Creates a DNS record. */
     record Create(ZoneRecord record, Purpose purpose, String reason) implements Change {}
 
-    /** A record becomes another. */
+    /** Replaces the values of a DNS record. */
     record Update(ZoneRecord before, ZoneRecord record, Purpose purpose, String reason) implements Change {}
 
-    /** A record goes. */
+    /** Deletes a DNS record. */
     record Delete(ZoneRecord record, Purpose purpose, String reason) implements Change {}
 
-    /** One line, such as {@code create www.example.org A 203.0.113.5}. */
+    /** Describes the change in one line, such as {@code create www.example.org A 203.0.113.5}. */
     default String words() {
         return switch (this) {
             case Create create -> "create " + create.record();

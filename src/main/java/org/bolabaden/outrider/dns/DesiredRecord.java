@@ -3,19 +3,19 @@ package org.bolabaden.outrider.dns;
 import java.net.InetAddress;
 import java.util.Optional;
 
-/** What shall become of this node's record in one set. */
+/** The desired state of this node's record in one record set. */
 public sealed interface DesiredRecord {
-    /** It is there, with that address. */
+    /** The record should exist with this address. */
     record Present(InetAddress address) implements DesiredRecord {}
 
     /**
-     * It is not there, unless it were the last.
+     * The record should not exist, unless it is the last of its name.
      *
-     * @param address what is put back when there is no record at all; empty: nothing is
-     * @param reason why, for people
+     * @param address the address to restore if the name has no record at all; empty to restore nothing
+     * @param reason why the record is withdrawn, for the operator
      */
     record Withdrawn(Optional<InetAddress> address, String reason) implements DesiredRecord {}
 
-    /** Nobody knows the address: what is there stays. */
+    /** This node's address is unknown, so its existing record is left as it is. */
     record Unknown(String reason) implements DesiredRecord {}
 }

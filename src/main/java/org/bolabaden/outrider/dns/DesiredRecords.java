@@ -5,14 +5,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What one node wants of a zone.
+ * The desired state of one node's records in a zone.
  *
- * @param node its name, with which its records are marked
- * @param wishes for each set of records
- * @param ttl of its records, in seconds
+ * @param node the node's name, with which its records are marked
+ * @param wishes the desired record for each record set
+ * @param ttl the TTL of its records, in seconds
  * @param proxied whether its records are proxied
- * @param adopt whether an unmarked record with its address becomes its own
- * @param dead peers that a majority has seen dead for long enough: their records may go
+ * @param adopt whether it takes over an unmarked record that has its address
+ * @param dead the peers that a majority has seen dead for long enough, whose records may be deleted
  */
 public record DesiredRecords(
         String node, Map<RecordKey, DesiredRecord> wishes, int ttl, boolean proxied, boolean adopt, Set<String> dead) {

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How this node's public records stand.
+ * The state of this node's public DNS records.
  *
- * @param provider where the zone lives, for people
- * @param sets what was planned when the zone was last read
- * @param looked when that was; empty: it was not read yet
- * @param lastChange the last change that was made; empty: none since the start
- * @param trouble why the zone cannot be kept; empty: it can
- * @param edge why our own proxies are held for dead; empty: they are not
+ * @param provider a description of the zone's host
+ * @param sets the plans that were made when the zone was last read
+ * @param looked when the zone was last read; empty if not yet
+ * @param lastChange the last change that was made; empty if none since the start
+ * @param trouble why the zone cannot be read or updated; empty if it can
+ * @param edge why this node's proxies are considered dead; empty if they are not
  */
 public record DnsStatus(
         String provider,
@@ -27,10 +27,11 @@ public record DnsStatus(
     }
 
     /**
-     * One set.
+     * The state of one record set.
      *
-     * @param wanted the address that this node's record shall have; empty: it shall have none, or nobody knows
-     * @param observed all of its records
+     * @param wanted the address that this node's record should have; empty if there should be no record, or the address
+     *     is unknown
+     * @param observed all records of the set
      */
     public record OfSet(SetPlan plan, Optional<InetAddress> wanted, List<ZoneRecord> observed) {
         public OfSet {
@@ -38,31 +39,31 @@ public record DnsStatus(
         }
     }
 
-    /** A change that was made. */
+    /** A change that was made to the zone. */
     public record Made(Instant at, String words, String reason) {}
 
-    /** What is wrong, since when. */
+    /** A failure to read or update the zone, and when it began. */
     public record Trouble(Instant since, String words) {}
 
-    /** Before the zone was read. */
+    /** Returns the status before the zone was first read. */
     public static DnsStatus starting(String provider) {
         return new DnsStatus(
                 provider, List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** The same after another change. */
+    /** Returns this status with another last change. */
     public DnsStatus after(Made change) {
         return new DnsStatus(provider, sets, looked, Optional.of(change), trouble, edge);
     }
 
-    /** Whether everything is as it should be. */
+    /** Returns whether the zone was read and all of this node's records are as they should be. */
     public boolean isRight() {
         return trouble.isEmpty()
                 && looked.isPresent()
                 && sets.stream().allMatch(set -> set.plan().standing().isRight());
     }
 
-    /** What is wrong, in one line; empty: nothing. */
+    /** Returns what is wrong with the records in one line, or empty if nothing is. */
     public Optional<String> complaint() {
         return trouble.map(Trouble::words)
                 .or(() -> sets.stream()
@@ -72,7 +73,7 @@ public record DnsStatus(
                         .findFirst());
     }
 
-    /** One word: {@code ok}, {@code failing}, {@code starting} or {@code degraded}. */
+    /** Returns the status in one word: {@code ok}, {@code failing}, {@code starting} or {@code degraded}. */
     public String word() {
         if (trouble.isPresent()) {
             return "failing";

@@ -13,27 +13,29 @@ import org.bolabaden.outrider.dns.Change.Purpose;
 import org.bolabaden.outrider.dns.SetPlan.Standing;
 
 /**
- * Plans a zone in which a record has this node's name in its mark, and an address that this process has never had. That is either this
- * machine's address from before a restart, or the address of a second machine with the same name. No file can tell which, because a clone
- * has a copy of every file.
+ * Plans a zone in which a record has this node's name in its mark, and an address that this process has never had. That
+ * is either this machine's address from before a restart, or the address of a second machine with the same name. No
+ * file can tell which, because a clone has a copy of every file.
  *
- * <p>So such a record is never overwritten. This node publishes its own beside it, and then asks: it marks the other record as leaving. A
- * living machine takes that mark back at its next look, as {@link ZonePlanner} of every release does. Then both records stay and the
- * conflict is reported. A record whose mark is not taken back in time is removed.
+ * <p>So such a record is never overwritten. This node publishes its own beside it, and then tests the other record by
+ * marking it as leaving. A running machine takes that mark back when it next reads the zone, as {@link ZonePlanner} of
+ * every release does. Then both records stay and the conflict is reported. A record whose mark is not taken back in
+ * time is removed.
  */
 public final class Namesakes {
     private static final int ADDRESSES_REMEMBERED = 16;
-    // A machine that has answered is asked again after so many waits, so that its record goes when it is switched off.
+    // A machine that has taken the mark back is tested again after this many waits, so that its record is deleted once
+    // it is switched off.
     private static final int WAITS_BETWEEN_QUESTIONS = 5;
 
     private final SequencedSet<InetAddress> ours = new LinkedHashSet<>();
     private Map<String, Question> questions = Map.of();
 
     /**
-     * What is known of one such record.
+     * The state of the test of one record that has this node's name but another address.
      *
-     * @param asked since when it is marked as leaving
-     * @param answered when that mark was last found taken back
+     * @param asked since when the record is marked as leaving
+     * @param answered when that mark was last found removed
      */
     private record Question(Optional<Instant> asked, Optional<Instant> answered) {
         static final Question NEW = new Question(Optional.empty(), Optional.empty());
@@ -48,7 +50,7 @@ public final class Namesakes {
     /**
      * Returns the plan for each set, as {@link ZonePlanner#plan} does.
      *
-     * @param wait how long a living machine may take to look at the zone
+     * @param wait how long a running machine may take to read the zone
      */
     public synchronized List<SetPlan> plan(
             DesiredRecords wanted, List<ZoneRecord> observed, Instant now, Duration wait) {
@@ -84,7 +86,10 @@ public final class Namesakes {
         }
     }
 
-    /** Only while this node's own record is as it should be, and a record stays, so that the name never ends up empty. */
+    /**
+     * A namesake's record is tested only while this node's own record is correct and some record stays, so that the
+     * name never ends up empty.
+     */
     private static boolean mayAsk(SetPlan plan, List<ZoneRecord> certain, DesiredRecords wanted) {
         return plan.standing().isRight()
                 && certain.stream()
@@ -96,7 +101,10 @@ public final class Namesakes {
                                         .isEmpty());
     }
 
-    /** Of several such records, the one that needs a change comes first, then one whose machine has answered. */
+    /**
+     * Plans the next step for the namesakes' records of a set. One that needs a change comes first, then one whose
+     * machine has answered.
+     */
     private SetPlan asking(SetPlan plan, List<ZoneRecord> observed, Instant now, Duration wait) {
         List<SetPlan> steps = observed.stream()
                 .filter(record -> record.key().equals(plan.key()))

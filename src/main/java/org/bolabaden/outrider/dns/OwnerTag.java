@@ -5,14 +5,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whose a record is, as its comment says: {@code outrider node=node1}, and {@code outrider node=node1 leaving} for one that
- * is about to be removed.
+ * The owner of a DNS record, according to its comment: {@code outrider node=node1}, or {@code outrider node=node1
+ * leaving} for a record that is about to be deleted.
  *
- * @param node empty: it is none of ours
- * @param leaving nobody may count on it any more
+ * @param node the owner; empty if Outrider did not create the record
+ * @param leaving whether other nodes must no longer rely on the record
  */
 public record OwnerTag(Optional<String> node, boolean leaving) {
-    /** That of a record which somebody else made. */
+    /** The tag of a record that Outrider did not create. */
     public static final OwnerTag NONE = new OwnerTag(Optional.empty(), false);
 
     private static final Pattern TEXT = Pattern.compile("outrider node=(\\S+)( leaving)?(?:\\s.*)?");
@@ -22,24 +22,24 @@ public record OwnerTag(Optional<String> node, boolean leaving) {
         return new OwnerTag(Optional.of(node), false);
     }
 
-    /** Reads a comment; one that is no mark is {@link #NONE}. */
+    /** Parses a record's comment. A comment that is not Outrider's mark gives {@link #NONE}. */
     public static OwnerTag read(String comment) {
         Matcher matcher = TEXT.matcher(comment.strip());
         return matcher.matches() ? new OwnerTag(Optional.of(matcher.group(1)), matcher.group(2) != null) : NONE;
     }
 
-    /** The comment. */
+    /** Returns the tag as the text of a record's comment. */
     public String text() {
         return node.map(name -> "outrider node=" + name + (leaving ? " leaving" : ""))
                 .orElse("");
     }
 
-    /** The same, about to be removed or not. */
+    /** Returns this tag with the leaving mark set or removed. */
     public OwnerTag leaving(boolean now) {
         return new OwnerTag(node, now);
     }
 
-    /** Whether it is that node's. */
+    /** Returns whether the record belongs to the given node. */
     public boolean isOf(String someNode) {
         return node.filter(someNode::equals).isPresent();
     }

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How long a provider that failed is left alone: two seconds, doubled with each failure in a row to a minute at most, and a
- * fifth more or less of it, so that nodes that failed together do not come back together.
+ * The pause after a DNS provider has failed: two seconds, doubled with each failure in a row up to a minute. It varies
+ * at random by a fifth, so that nodes that failed together do not retry together.
  */
 public final class ProviderBackoff {
     private static final Duration FIRST = Duration.ofSeconds(2);
@@ -16,18 +16,18 @@ public final class ProviderBackoff {
     private ProviderBackoff() {}
 
     /**
-     * After so many failures in a row.
+     * Returns the pause before the next attempt.
      *
-     * @param failures 1 or more
-     * @param asked what the provider asked for, which is kept to the full; empty: nothing
-     * @param random 0 to 1
+     * @param failures the failures in a row; 1 or more
+     * @param asked the pause that the provider asked for, which is always honoured in full; empty if none
+     * @param random a random number from 0 to 1
      */
     public static Duration after(int failures, Optional<Duration> asked, double random) {
         Duration doubled = FIRST.multipliedBy(1L << Math.min(failures - 1, DOUBLINGS));
         Duration bounded = doubled.compareTo(LONGEST) > 0 ? LONGEST : doubled;
         double factor = 1 + SPREAD * (2 * random - 1);
         Duration own = Duration.ofMillis((long) (bounded.toMillis() * factor));
-        // Whoever was told the same time as we were comes a little earlier or later than we do.
+        // Add jitter, so that nodes that were told the same time do not retry at the same moment.
         return asked.map(time -> time.plusMillis((long) (FIRST.toMillis() * random)))
                 .filter(time -> time.compareTo(own) > 0)
                 .orElse(own);

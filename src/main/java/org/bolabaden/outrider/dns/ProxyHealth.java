@@ -4,25 +4,25 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Whether our own proxies answer. They are held for dead once there was no good answer for as long as is configured, and for
- * well again after two good answers in a row. Until something is known they are well: a start withdraws nothing.
+ * The health of this node's own proxies. They count as dead after no good response for the configured time, and as
+ * healthy again after two good responses in a row. They start as healthy, so that a start withdraws no record.
  *
- * @param failingSince the nano clock at the first answer that was no good; empty: the last one was
- * @param dead why they are held for dead; empty: they are not
- * @param good answers in a row since they died
+ * @param failingSince the {@link System#nanoTime} of the first bad response; empty if the last response was good
+ * @param dead why the proxies count as dead; empty if they do not
+ * @param good the good responses in a row since they died
  */
 public record ProxyHealth(Optional<Long> failingSince, Optional<String> dead, int good) {
-    /** What nobody has asked yet. */
+    /** The state before the first check, which counts as healthy. */
     public static final ProxyHealth UNKNOWN = new ProxyHealth(Optional.empty(), Optional.empty(), 0);
 
     private static final int GOOD_TO_RECOVER = 2;
 
     /**
-     * After another answer.
+     * Returns the state after another check.
      *
-     * @param fault why it is no good one; empty: it is
-     * @param now the nano clock
-     * @param after for how long there must be no good one
+     * @param fault why the response was bad; empty if it was good
+     * @param now the current {@link System#nanoTime}
+     * @param after how long checks must fail before the proxies count as dead
      */
     public ProxyHealth next(Optional<String> fault, long now, Duration after) {
         if (dead.isPresent()) {

@@ -3,11 +3,14 @@ package org.bolabaden.outrider.dns;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 
-/** Which addresses the internet routes. */
+/** Tells addresses that the internet routes from all others. */
 public final class PublicAddress {
     private PublicAddress() {}
 
-    /** Whether visitors can be sent there: none of a private, shared, local or reserved range. */
+    /**
+     * Returns whether clients on the internet can reach the address: it is in no private, shared, local or reserved
+     * range.
+     */
     public static boolean isPublic(InetAddress address) {
         byte[] bytes = address.getAddress();
         int first = bytes[0] & 0xff;
@@ -23,7 +26,7 @@ public final class PublicAddress {
                     && !address.isLinkLocalAddress()
                     && !address.isSiteLocalAddress();
         }
-        // 2000::/3 is all that is assigned.
+        // Only 2000::/3 is assigned for global unicast.
         return first >> 5 == 1;
     }
 }

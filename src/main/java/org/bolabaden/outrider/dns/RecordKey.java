@@ -3,9 +3,9 @@ package org.bolabaden.outrider.dns;
 import org.bolabaden.outrider.registry.DnsSettings.RecordType;
 
 /**
- * A set of records: all addresses of one kind that a name has.
+ * Identifies a record set: all addresses of one type that a name has.
  *
- * @param name in lower case, without the dot at the end
+ * @param name in lower case, without a trailing dot
  */
 public record RecordKey(String name, RecordType type) implements Comparable<RecordKey> {
     @Override

@@ -5,34 +5,34 @@ import java.util.Set;
 import org.bolabaden.outrider.observe.Worded;
 
 /**
- * How this node stands in one set of records, and what it would do next.
+ * The state of this node's record in one record set, and the changes to make next.
  *
- * @param reason why, for people
- * @param changes all of them may be made, in that order, before the zone is read again
+ * @param reason the explanation for the operator
+ * @param changes the changes, which may all be made in this order before the zone is read again
  */
 public record SetPlan(RecordKey key, Standing standing, String reason, List<Change> changes) {
     public SetPlan {
         changes = List.copyOf(changes);
     }
 
-    /** How a node's record stands. */
+    /** The state of a node's record in a record set. */
     public enum Standing implements Worded {
-        /** It is there, and right. */
+        /** The record exists and is correct. */
         PUBLISHED,
-        /** It is gone, as it shall be. */
+        /** The record is withdrawn, as it should be. */
         WITHDRAWN,
-        /** It shall be gone, and stays because it is the last. */
+        /** The record should be withdrawn, but stays because it is the last of its name. */
         LAST,
-        /** It shall be gone, and others that are leaving too decide first who of them stays. */
+        /** The record should be withdrawn, but waits until another node that is also leaving has decided to stay. */
         WAITING,
-        /** There is something to change. */
+        /** The record set needs a change. */
         CHANGING,
-        /** It cannot be right without touching what is not ours. */
+        /** The record cannot be made correct without changing a record that is not this node's. */
         REFUSED,
-        /** The address is not known; what is there stays. */
+        /** This node's address is unknown, so its existing record is left as it is. */
         UNKNOWN;
 
-        /** Whether the zone is as it should be. */
+        /** Returns whether the record set is as it should be. */
         public boolean isRight() {
             return switch (this) {
                 case PUBLISHED, WITHDRAWN, LAST -> true;
@@ -49,7 +49,7 @@ public record SetPlan(RecordKey key, Standing standing, String reason, List<Chan
         return new SetPlan(key, Standing.CHANGING, changes.getFirst().reason(), List.copyOf(changes));
     }
 
-    /** The same, unless its name is one of those, which are a CNAME and so can have no address. */
+    /** Returns this plan, or a refusal if its name is among the given CNAMEs, which cannot have an address. */
     public SetPlan beside(Set<String> aliases) {
         return !aliases.contains(key.name())
                 ? this

@@ -11,17 +11,18 @@ import org.bolabaden.outrider.dns.Change.Purpose;
 import org.bolabaden.outrider.dns.SetPlan.Standing;
 
 /**
- * What a node does to a zone that it shares with others, none of whom leads. Pure: of what it wants and what the zone has
- * come the changes, and nothing is remembered, so that a crash between any two of them loses nothing.
+ * Plans a node's changes to a zone that it shares with other nodes, without a leader. The changes follow only from the
+ * desired records and the zone's content. Nothing is remembered, so a crash between any two changes loses nothing.
  *
- * <p><b>Never the last.</b> A zone cannot be locked, and two nodes that withdraw at the same instant would each see the
- * other's record. So a record is first marked as <em>leaving</em>, then the zone is read again, and it is removed only if
- * that reading has the mark and a record that is not leaving. Of two nodes one reads after both have marked, and sees nobody
- * who stays: it does not remove. The same holds for any number: if each had removed its record because it saw another that
- * stayed, each would have marked later than the one before it, in a circle.
+ * <p><b>The last record is never deleted.</b> A zone cannot be locked, and two nodes that withdraw at the same instant
+ * would each see the other's record. So a record is first marked as <em>leaving</em>, and the zone is read again. The
+ * record is deleted only if that reading shows the mark and another record that is not leaving. Of two nodes, one reads
+ * after both have marked, sees no record that stays, and does not delete. The same holds for any number of nodes: if
+ * each had deleted its record because it saw another that stayed, each would have marked later than the one before it,
+ * in a circle.
  *
- * <p>When all that are left are leaving, the one with the smallest name takes its mark back and stays; the others wait for
- * that, and then remove theirs. A node that finds no record at all puts its own back, even when it is withdrawn.
+ * <p>When all remaining records are leaving, the node with the smallest name takes its mark back and stays. The others
+ * wait for that, and then delete theirs. A node that finds no record at all restores its own, even if it is withdrawn.
  */
 public final class ZonePlanner {
     private static final Comparator<ZoneRecord> ORDER = Comparator.comparing(ZoneRecord::id);
@@ -33,7 +34,7 @@ public final class ZonePlanner {
     }
 
     /**
-     * The plan for each set, in the order of their keys.
+     * Returns the plan for each record set, in the order of their keys.
      *
      * @param observed all address records of these names, as they were read after this node's last change
      */
@@ -51,7 +52,10 @@ public final class ZonePlanner {
         return plans.stream().map(plan -> planner.proxiedAlike(plan, observed)).toList();
     }
 
-    /** One proxied record has all of its name proxied, whatever their type. */
+    /**
+     * Reports nodes that differ in proxying, because one proxied record makes Cloudflare proxy all records of its name,
+     * whatever their type.
+     */
     private SetPlan proxiedAlike(SetPlan plan, List<ZoneRecord> observed) {
         return observed.stream()
                 .filter(record -> plan.standing() == Standing.PUBLISHED
@@ -106,7 +110,10 @@ public final class ZonePlanner {
                                 : become(own.getFirst(), wish, Purpose.CORRECT, "this node's address is another")));
     }
 
-    /** Somebody else's record has our address; a zone has each address once. */
+    /**
+     * Plans for a record that has this node's address but is not this node's. A record set can have each address only
+     * once.
+     */
     private SetPlan taken(ZoneRecord wish, ZoneRecord other) {
         if (other.mark().node().isPresent()) {
             return SetPlan.settled(
@@ -147,7 +154,10 @@ public final class ZonePlanner {
                 : SetPlan.changing(wish.key(), rest);
     }
 
-    /** Our own record is there and stays, so that it is not the last. */
+    /**
+     * Removes a dead peer's record in two steps. This node's own record exists and stays, so the peer's is never the
+     * last.
+     */
     private static Change withoutPeer(ZoneRecord record) {
         String why =
                 "a majority of the peers has seen node " + record.mark().node().orElse("") + " dead";
@@ -182,7 +192,7 @@ public final class ZonePlanner {
                         record, record.marked(record.mark().leaving(true)), Purpose.ANNOUNCE, wish.reason());
     }
 
-    /** Nobody else stays. */
+    /** Plans a withdrawal when no other node's record stays. */
     private SetPlan remaining(
             RecordKey key, DesiredRecord.Withdrawn wish, List<ZoneRecord> own, List<ZoneRecord> others) {
         Optional<ZoneRecord> staying =
@@ -234,7 +244,7 @@ public final class ZonePlanner {
                 && record.mark().node().filter(wanted.dead()::contains).isPresent();
     }
 
-    /** Whether others may count on it. */
+    /** Returns whether other nodes may rely on the record: it is not leaving, and its node is not dead. */
     private boolean stays(ZoneRecord record) {
         return !record.mark().leaving() && !isDead(record);
     }

@@ -5,12 +5,12 @@ import java.net.InetAddress;
 /**
  * One address record of a zone.
  *
- * @param id what the zone calls it; empty: it is not there yet
+ * @param id the provider's id of the record; "" if it does not exist yet
  * @param ttl in seconds
- * @param proxied whether visitors come through the provider's proxy, whose TTL is then its own
+ * @param proxied whether clients come through the provider's proxy, which then sets the TTL itself
  */
 public record ZoneRecord(String id, RecordKey key, InetAddress address, int ttl, boolean proxied, OwnerTag mark) {
-    /** Whether resolvers are told the same. */
+    /** Returns whether both records give resolvers the same answer. */
     boolean saysTheSame(ZoneRecord other) {
         return address.equals(other.address) && proxied == other.proxied && (proxied || ttl == other.ttl);
     }

@@ -1,12 +1,13 @@
 /**
- * This node's own public records. In come what shall be (names, this node's address, whether it is to be reached at all) and
- * what the zone has; out go the changes that make one of the other, {@link org.bolabaden.outrider.dns.ZonePlanner}.
+ * Plans this node's public DNS records. From the desired state (the names, this node's address, and whether it should
+ * be reachable) and the zone's content, {@link org.bolabaden.outrider.dns.ZonePlanner} computes the changes.
  *
- * <p>Nodes share a zone and have no leader. A record belongs to the node that its mark names; nobody touches a record with
- * another's mark or with none, but for those of peers that a majority has seen dead, when that is configured. The last
- * record of a name is never removed, whatever nodes do at the same instant.
+ * <p>Nodes share a zone and have no leader. A record belongs to the node that its mark names. No node changes a record
+ * with another node's mark or without one, except, if configured, those of peers that a majority has seen dead and
+ * unmarked ones that it adopts. The last record of a name is never deleted, whatever the nodes do at the same instant.
  *
- * <p>This package is pure: no clock, no I/O. {@code dns.update} is what speaks to zones, finds the address and waits.
+ * <p>This package is pure: it has no clock and no I/O. {@code dns.update} talks to the providers, finds the address and
+ * waits.
  */
 @NullMarked
 package org.bolabaden.outrider.dns;

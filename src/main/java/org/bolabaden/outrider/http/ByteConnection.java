@@ -3,13 +3,13 @@ package org.bolabaden.outrider.http;
 import java.io.Closeable;
 import java.io.IOException;
 
-/** A connection that carries requests and their answers. */
+/** A blocking connection that carries HTTP requests and their responses. */
 public interface ByteConnection extends Closeable {
     /**
-     * Waits for what comes next.
+     * Blocks until bytes arrive, and reads them.
      *
-     * @return how many bytes were read; -1: the other end has closed it
-     * @throws java.net.SocketTimeoutException when nothing comes in time
+     * @return how many bytes were read, or -1 if the other end has closed the connection
+     * @throws java.net.SocketTimeoutException when nothing arrives in time
      */
     int read(byte[] into) throws IOException;
 

@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.bolabaden.outrider.names.HostResolver;
 
-/** Has one request answered at a time, each on a connection of its own and within a deadline. */
+/** Sends single HTTP requests, each on its own connection and within a deadline. */
 public final class HttpCaller {
-    // Deadlines are kept on the event loop; this is for a loop that is stuck.
+    // Deadlines are enforced on the event loop. This extra wait only matters if the loop is stuck.
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
     private final Vertx vertx;
@@ -29,13 +29,13 @@ public final class HttpCaller {
     private final Duration deadline;
     private final int longest;
 
-    /** An answer: its head, and the beginning of its body. */
+    /** An HTTP response: its status, its Retry-After header, and the beginning of its body. */
     public record Answer(int status, Optional<String> retryAfter, String body) {}
 
     /**
-     * Calls nobody yet.
+     * Creates the client without connecting.
      *
-     * @param deadline of a call
+     * @param deadline the time limit of each call
      * @param longest how many bytes of a body are read
      */
     public HttpCaller(Vertx vertx, Duration deadline, int longest) {
@@ -55,20 +55,20 @@ public final class HttpCaller {
     }
 
     /**
-     * Sends it and waits for the answer, whatever its status.
+     * Sends a request and waits for the response, whatever its status.
      *
-     * @param body empty: none
-     * @throws IOException when nobody answers in time
-     * @throws InterruptedException when the thread is to end
+     * @param body the request's body; "" for none
+     * @throws IOException when no response comes in time
+     * @throws InterruptedException when the thread is asked to stop
      */
     public Answer call(RequestOptions request, String body) throws IOException, InterruptedException {
         return await(send(request, body, new HttpClientOptions()), deadline);
     }
 
     /**
-     * Sends it; the future fails when nobody answers in time.
+     * Sends a request. The future fails if no response comes in time.
      *
-     * @param tls whom to trust
+     * @param tls the options that say which certificates to trust
      */
     public Future<Answer> send(RequestOptions request, String body, HttpClientOptions tls) {
         int millis = (int) deadline.toMillis();
@@ -77,7 +77,7 @@ public final class HttpCaller {
                 .setIdleTimeout(millis)
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS));
         Promise<Answer> outcome = Promise.promise();
-        // All of it on one event loop: from another thread, an answer can have ended before anybody reads it.
+        // The whole call runs on one event loop. From another thread, the response could end before its handler is set.
         vertx.getOrCreateContext()
                 .runOnContext(begin -> names.resolve(request)
                         .compose(client::request)
@@ -87,14 +87,17 @@ public final class HttpCaller {
                                         response.statusCode(),
                                         Optional.ofNullable(response.getHeader("Retry-After")),
                                         read.toString(StandardCharsets.UTF_8))))
-                        // Whoever dribbles is never idle.
+                        // A total timeout is needed too, because a server that sends byte by byte is never idle.
                         .timeout(millis, TimeUnit.MILLISECONDS)
                         .onComplete(done -> client.close())
                         .onComplete(outcome));
         return outcome.future();
     }
 
-    /** So many bytes of the answer's body at the most: one without end is cut off where nobody reads on. */
+    /**
+     * Reads at most the given number of bytes of a response's body. A longer body is cut off there, and its request is
+     * reset.
+     */
     public static Future<Buffer> body(HttpClientResponse response, int longest) {
         Promise<Buffer> whole = Promise.promise();
         Buffer body = Buffer.buffer();
@@ -111,10 +114,10 @@ public final class HttpCaller {
     }
 
     /**
-     * Waits for what ends within that time by itself.
+     * Waits for a future that has its own deadline of the given length.
      *
-     * @throws IOException why it failed, in words for people
-     * @throws InterruptedException when the thread is to end
+     * @throws IOException when it fails, with a message for the operator
+     * @throws InterruptedException when the thread is asked to stop
      */
     public static <T> T await(Future<T> answer, Duration within) throws IOException, InterruptedException {
         try {
@@ -133,7 +136,7 @@ public final class HttpCaller {
         return new IOException("no answer within " + within.toSeconds() + " s", cause);
     }
 
-    /** What it says, or else what it is. */
+    /** Returns the exception's message, or its class name if it has none. */
     public static String words(Throwable failure) {
         String message = failure.getMessage();
         return message == null || message.isBlank() ? failure.getClass().getSimpleName() : message;

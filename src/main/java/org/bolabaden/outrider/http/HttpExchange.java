@@ -23,7 +23,7 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
 
-/** One question by HTTP/1.1 and its answer, which is read as it comes. Netty's codec knows the format. */
+/** One HTTP/1.1 request and its response, whose body is read as a stream. Netty's codec does the parsing. */
 public final class HttpExchange extends InputStream {
     private static final int PIECE = 8_192;
 
@@ -38,15 +38,16 @@ public final class HttpExchange extends InputStream {
 
     public HttpExchange(ByteConnection connection) {
         this.connection = connection;
-        // Of the heap, and dropped without being released: a command ends soon.
+        // Heap buffers are used, so they need not be released; a command ends soon anyway.
         codec.config().setAllocator(new UnpooledByteBufAllocator(false, true));
         codec.pipeline().addLast(new HttpClientCodec());
     }
 
     /**
-     * Asks, and waits for the answer's head. The server is asked to close the connection afterwards, unless the headers say otherwise.
+     * Sends the request and waits for the response's headers. The server is asked to close the connection afterwards,
+     * unless the given headers say otherwise.
      *
-     * @return its status; the body is what is read here then
+     * @return the response's status; its body can then be read from this stream
      */
     public int ask(HttpMethod method, String path, Map<String, String> headers, byte[] body) throws IOException {
         FullHttpRequest request =
@@ -70,12 +71,12 @@ public final class HttpExchange extends InputStream {
         throw new IOException("Invalid Http response");
     }
 
-    /** A header of the answer. */
+    /** Returns a header of the response. */
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
     }
 
-    /** What comes next: the head, or a piece of the body. */
+    /** Reads the next part of the response: its headers, or a piece of its body. */
     private HttpObject next() throws IOException {
         HttpObject next = codec.readInbound();
         while (next == null) {
@@ -90,7 +91,7 @@ public final class HttpExchange extends InputStream {
         return next;
     }
 
-    /** Whether there is more of the body. */
+    /** Returns whether the response's body has more bytes. */
     private boolean more() throws IOException {
         while (at == content.length && !ended) {
             HttpObject next = next();

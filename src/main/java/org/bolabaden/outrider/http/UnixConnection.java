@@ -11,7 +11,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import org.bolabaden.outrider.process.UnixAddress;
 
-/** Over a UNIX socket. A selector waits, since such a channel knows no timeouts by itself. */
+/** A connection over a UNIX socket. It waits with a selector, because such a channel has no timeouts of its own. */
 public final class UnixConnection implements ByteConnection {
     private final SocketChannel channel;
     private final Selector selector;
@@ -24,14 +24,14 @@ public final class UnixConnection implements ByteConnection {
     }
 
     /**
-     * Connects.
+     * Connects to the socket.
      *
-     * @param timeoutMillis how long to wait for each piece of the answer; 0: for ever
+     * @param timeoutMillis how long to wait for each piece of the response; 0 means no limit
      */
     public static UnixConnection open(Path socket, int timeoutMillis) throws IOException {
         SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         try (UnixAddress address = UnixAddress.of(socket)) {
-            // At once or not at all: one whose queue is full is not waited for.
+            // Connect without blocking, so as not to wait for a listener whose queue is full.
             channel.configureBlocking(false);
             if (!channel.connect(address.address()) && !channel.finishConnect()) {
                 throw new SocketTimeoutException("Connect timed out");

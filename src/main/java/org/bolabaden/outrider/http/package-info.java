@@ -1,6 +1,6 @@
 /**
- * Has HTTP requests answered, over the network or a UNIX socket: in come a request and a deadline, out goes the answer, or why
- * there is none in words for people.
+ * Sends HTTP requests over the network or a UNIX socket, within a deadline. The result is the response, or a readable
+ * message that says why there is none.
  */
 @NullMarked
 package org.bolabaden.outrider.http;

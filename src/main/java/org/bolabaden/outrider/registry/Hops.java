@@ -7,8 +7,8 @@ import java.util.Map;
 /**
  * The request headers by which a node tells the next one how a request has come.
  *
- * <p>A node without the container passes a request on with one hop more, and passes on none that has made two. So no request passes
- * more than three nodes, whatever the nodes believe of each other.
+ * <p>A node without the container passes a request on with one hop more, and passes on none that has made two. So no
+ * request passes more than three nodes, whatever the nodes believe of each other.
  */
 public final class Hops {
     /** The header that counts the hops. */

@@ -4,8 +4,8 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 
 /**
- * A regular expression in the syntax of RE2, which is matched in a time that grows with the text alone: a hostile answer
- * cannot make it slow.
+ * A regular expression in the syntax of RE2, which is matched in a time that grows with the text alone: a hostile
+ * answer cannot make it slow.
  *
  * @param text as it was written; 1 to 1024 characters
  */

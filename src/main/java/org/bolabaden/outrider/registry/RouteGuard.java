@@ -8,7 +8,10 @@ import org.bolabaden.outrider.observe.Worded;
  */
 public enum RouteGuard implements Worded {
     NONE,
-    /** A plugin, a middleware that Outrider does not know, or what an earlier release offers as guarded. It may be a login. */
+    /**
+     * A plugin, a middleware that Outrider does not know, or what an earlier release offers as guarded. It may be a
+     * login.
+     */
     OTHER,
     /** {@code basicAuth}, {@code digestAuth} or {@code forwardAuth}. */
     LOGIN

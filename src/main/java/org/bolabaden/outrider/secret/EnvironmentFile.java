@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file of variables, {@code NAME=value} on each line, as shells, systemd and Compose read it: with {@code export} in front,
- * quotes round the value, and a comment behind a space. Of a name that is there twice the last one counts. What these programs
- * would read differently is refused, in words that name the line and never what is on it.
+ * A file of variables, {@code NAME=value} on each line, as shells, systemd and Compose read it: with {@code export} in
+ * front, quotes around the value, and a comment after a space. If a name occurs twice, the last value wins. A line that
+ * these programs would read differently is refused, with a message that names the line but never its content.
  */
 public final class EnvironmentFile {
     private static final Pattern ASSIGNMENT =
@@ -20,7 +20,8 @@ public final class EnvironmentFile {
     private static final Pattern QUOTED = Pattern.compile("(['\"])(.*?)\\1\\s*(?:(?<=\\s)#.*)?");
     private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)#.*");
 
-    // One word alone: what was pasted in two halves.
+    // Matches a line with a single word, which is probably the second half of a value that was broken when it was
+    // pasted.
     private static final Pattern CONTINUED = Pattern.compile("\\s*[A-Za-z0-9_.+/-]+\\s*");
     private static final Pattern IGNORED = Pattern.compile("\\s*(?:[#;].*)?");
 
@@ -33,10 +34,10 @@ public final class EnvironmentFile {
     }
 
     /**
-     * A value and where it is.
+     * A variable's value and its position.
      *
      * @param place the file and the line
-     * @param text never shown
+     * @param text the value, which is never shown
      */
     public record Value(String place, String text) {
         @Override
@@ -46,7 +47,7 @@ public final class EnvironmentFile {
     }
 
     /**
-     * Reads a file; one that is not there has no variables.
+     * Reads the file. A missing file has no variables.
      *
      * @throws IOException as {@link SecretFile#read}
      */
@@ -59,9 +60,9 @@ public final class EnvironmentFile {
     }
 
     /**
-     * What a variable is set to; empty when it is not, or to nothing.
+     * Returns a variable's value, or empty if it is unset or set to nothing.
      *
-     * @throws IOException when its line can be read in two ways, or in none
+     * @throws IOException when its line is ambiguous or cannot be parsed
      */
     public Optional<Value> value(String name) throws IOException {
         for (int at = lines.size() - 1; at >= 0; at--) {
@@ -85,7 +86,7 @@ public final class EnvironmentFile {
         return Optional.empty();
     }
 
-    /** What is wrong with its values, one line each; whether anybody asks for them or not. */
+    /** Returns one line for each mistake in the file, whether or not its variable is used. */
     List<String> mistakes() {
         List<String> mistakes = new ArrayList<>();
         for (int at = 0; at < lines.size(); at++) {

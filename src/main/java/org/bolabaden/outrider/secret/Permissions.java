@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What the file system says of who may write a file, a directory or a socket.
+ * The ownership and mode of a file, a directory or a socket.
  *
- * @param path where it is
- * @param owner by name, or by number where it has none
- * @param group likewise
+ * @param path its path
+ * @param owner the owner's name, or the uid if it has no name
+ * @param group the group's name, or the gid if it has no name
  * @param groupId the group's number
  * @param mode its bits, as {@code chmod} takes them
  */
@@ -27,7 +27,10 @@ public record Permissions(Path path, String owner, String group, int groupId, in
     private static final int OTHERS_PASS = 0001;
     private static final int STICKY = 01000;
 
-    /** Of that path, links followed; empty: nothing is there, or this user may not look. */
+    /**
+     * Reads the permissions of a path, following links. Returns empty if it does not exist or this user may not inspect
+     * it.
+     */
     public static Optional<Permissions> of(Path path) {
         try {
             Map<String, Object> found = Files.readAttributes(path, "unix:mode,gid,owner,group");
@@ -42,14 +45,17 @@ public record Permissions(Path path, String owner, String group, int groupId, in
         }
     }
 
-    /** Of the directories that lead to a path, as it is written and as it really is; the nearest first. */
+    /**
+     * Reads the permissions of the directories above a path, both as written and with links resolved, the nearest
+     * first.
+     */
     public static List<Permissions> above(Path path) {
         Path written = path.toAbsolutePath().normalize();
         Set<Path> directories = new LinkedHashSet<>(parents(written));
         try {
             directories.addAll(parents(written.toRealPath()));
         } catch (IOException notThere) {
-            // Then it is where it is written.
+            // A path that does not exist has only the directories of its written form.
         }
         return directories.stream().flatMap(directory -> of(directory).stream()).toList();
     }
@@ -71,7 +77,7 @@ public record Permissions(Path path, String owner, String group, int groupId, in
         return (mode & OTHERS_WRITE) != 0;
     }
 
-    /** A group that is called like the owner is his alone: each user of Debian has one. */
+    /** Root's group, and a group named after the owner, do not count. On Debian each user has such a private group. */
     boolean isWrittenByGroup() {
         return (mode & GROUP_WRITE) != 0 && groupId != 0 && !group.equals(owner);
     }
@@ -80,7 +86,7 @@ public record Permissions(Path path, String owner, String group, int groupId, in
         return (mode & OTHERS_PASS) != 0;
     }
 
-    /** Whether what is in it can be exchanged by its owner alone, as in /tmp. */
+    /** Returns whether the directory is sticky, like /tmp, so that only a file's owner can replace the file. */
     boolean isSticky() {
         return (mode & STICKY) != 0;
     }

@@ -9,16 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file that can be read to its end at once. A pipe may never begin and a device never end, and what the kernel shows below
- * {@code /proc} is of processes: their environment, and what they have open.
+ * Reads only regular files, which can be read to their end without blocking. A pipe may never deliver and a device may
+ * never end. Files below {@code /proc} are refused too, because they expose the environment and open files of
+ * processes.
  */
 public final class PlainFile {
-    // /dev/fd is a link into /proc, and leads out of it again.
+    // /dev/fd is listed separately, because it links into /proc and from there out to ordinary files.
     private static final List<Path> OF_THE_KERNEL = List.of(Path.of("/proc"), Path.of("/sys"), Path.of("/dev/fd"));
 
     private PlainFile() {}
 
-    /** A file that is none such; the message has not its name. */
+    /** The file is not a regular file, or is too long. The message does not include its name. */
     public static final class UnfitException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -27,7 +28,7 @@ public final class PlainFile {
         }
     }
 
-    /** Why it cannot be read to its end; empty: it can, or nothing is there, or it is a directory. */
+    /** Returns why the file is unsafe to read. It is empty for a regular file, a directory or a missing path. */
     public static Optional<String> fault(Path file) {
         try {
             if (Files.readAttributes(file, BasicFileAttributes.class).isOther()) {
@@ -44,10 +45,10 @@ public final class PlainFile {
     }
 
     /**
-     * All of it.
+     * Reads the whole file.
      *
-     * @param longest in bytes
-     * @throws UnfitException when it is none such, or longer
+     * @param longest the size limit in bytes
+     * @throws UnfitException when it is not a regular file, or exceeds the limit
      * @throws IOException when it cannot be read
      */
     public static byte[] bytes(Path file, int longest) throws IOException {

@@ -9,28 +9,29 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What a file with secrets may have and its writer seldom means: a password that ends with a space, a token in quotes. It is
- * used as it is. Each line names the file and the place, and never what is there.
+ * Warns of likely accidents in a secret file, such as a password that ends with a space or a token in quotes. The
+ * secret is still used as it is. Each warning names the file and the place, never the content.
  */
 public final class SecretDoubts {
     private static final int LONGEST = 65_536;
     private static final Pattern ONE_LINE = Pattern.compile(".*(password|token|url|signature)[_-]file");
-    // Those that anybody may try who can connect to us.
+    // The settings whose tokens any client that can connect may try to guess.
     private static final Set<String> TRIED = Set.of("api.token_file", "api.read_token_file", "peers.token_file");
     /** A token with fewer characters can be guessed. */
     public static final int SHORTEST = 16;
 
     private static final Pattern VARIABLES = Pattern.compile(".*\\.secrets");
     private static final Pattern IN_QUOTES = Pattern.compile("([\"'\u201c\u2018\u201e]).*[\"'\u201d\u2019\u201c]");
-    // What copying from a browser or a chat brings: no-break and zero-width spaces, and marks of direction.
+    // Matches the invisible characters that copying from a browser or a chat brings: no-break and zero-width spaces,
+    // and direction marks.
     private static final Pattern UNSEEN = Pattern.compile("[\\p{Cf}\\p{Cc}\u00a0]");
 
     private SecretDoubts() {}
 
     /**
-     * All of a file's.
+     * Returns all warnings for a secret file.
      *
-     * @param setting that names it, as {@code api.token_file}: what is in it depends on that
+     * @param setting the key that names the file, such as {@code api.token_file}, which determines its expected content
      * @throws IOException when it cannot be read
      */
     public static List<String> of(String setting, Path file) throws IOException {
@@ -47,9 +48,9 @@ public final class SecretDoubts {
     }
 
     /**
-     * What is wrong with a token that can be found by trying; empty: nothing, or nobody can try this one.
+     * Returns a warning if the token is short enough to be guessed. It is empty for a secret that clients cannot try.
      *
-     * @throws IOException when it cannot be read
+     * @throws IOException when the file cannot be read
      */
     public static Optional<String> ofGuessing(String setting, Path file) throws IOException {
         return TRIED.contains(setting) ? ofGuessing(setting, file, SecretFile.line(file, LONGEST)) : Optional.empty();

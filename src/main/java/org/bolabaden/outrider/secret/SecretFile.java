@@ -13,12 +13,13 @@ import org.bolabaden.outrider.observe.SavedText;
 import org.bolabaden.outrider.observe.SecretsInUse;
 
 /**
- * Reads a secret, if it is one that its owner alone can exchange. Who may write a token makes it his own, so that is refused;
- * who may read it is another question: see {@link #isExposed}. Links are followed, as container platforms lay them.
+ * Reads a secret from a file that only its owner can write. A file that others can write is refused, because they could
+ * replace the token with their own. Who can read it is a separate question; see {@link #isExposed}. Links are followed,
+ * because container platforms use them.
  *
- * <p>A file that others can read is used and reported, because such files are usual: secrets of Swarm and Kubernetes
- * are 0444 and 0644, in a container where nobody else is. Refusing them would stop peers, DNS and notifications where
- * nothing is wrong.
+ * <p>A file that others can read is used and reported, because such files are common: secrets of Swarm and Kubernetes
+ * have the modes 0444 and 0644, in a container with no other user. Refusing them would stop peers, DNS and
+ * notifications where nothing is wrong.
  */
 public final class SecretFile {
     private static final Set<PosixFilePermission> WRITERS =
@@ -27,11 +28,11 @@ public final class SecretFile {
     private SecretFile() {}
 
     /**
-     * All of it, without a byte-order mark.
+     * Reads the whole file, without a byte-order mark.
      *
-     * @param longest in bytes
-     * @throws IOException when it cannot be read, is longer, is no text, or others may write it; names the file and not its
-     *     content
+     * @param longest the size limit in bytes
+     * @throws IOException when it cannot be read, is too long, is not text, or others may write it; the message names
+     *     the file but not its content
      */
     public static String read(Path file, int longest) throws IOException {
         SavedText saved = SavedText.of(bytes(file, longest));
@@ -44,10 +45,10 @@ public final class SecretFile {
     }
 
     /**
-     * The secret of a file that has one alone: its first line with something on it, without the line's end. Space at its ends is
-     * part of it.
+     * Reads a file's single secret: its first non-blank line, without the line end. Spaces at either end are part of
+     * the secret.
      *
-     * @throws IOException as {@link #read}, and when there is none
+     * @throws IOException as {@link #read}, and when the file is blank
      */
     public static String line(Path file, int longest) throws IOException {
         String secret = read(file, longest)
@@ -55,13 +56,13 @@ public final class SecretFile {
                 .filter(line -> !line.isBlank())
                 .findFirst()
                 .orElseThrow(() -> new IOException(file + ": it is empty, expected a secret in its first line"));
-        // Whoever is sent it may say it back.
+        // Register the secret, because a server that is sent it may repeat it in a response.
         SecretsInUse.ALL.add(secret);
         return secret;
     }
 
     /**
-     * All of a file in which only ASCII counts, whatever the comments are written in.
+     * Reads a whole file in which only ASCII matters, whatever encoding its comments have.
      *
      * @throws IOException as {@link #read}
      */
@@ -83,9 +84,9 @@ public final class SecretFile {
     }
 
     /**
-     * Returns when nobody but its owner may write it.
+     * Requires that only the file's owner may write it.
      *
-     * @throws IOException when others may, or it is not there
+     * @throws IOException when other users may, or the file does not exist
      */
     public static void requireKept(Path file) throws IOException {
         Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
@@ -95,7 +96,7 @@ public final class SecretFile {
         }
     }
 
-    /** Whether anybody on this machine can read it: the file, and the directories that lead there. */
+    /** Returns whether every user of this machine can read the file, given its mode and the directories above it. */
     public static boolean isExposed(Path file) {
         try {
             return Permissions.of(file).filter(Permissions::isReadByOthers).isPresent()

@@ -7,24 +7,24 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Who else than root and its owner may exchange what lies somewhere: by writing it, or a directory above it. Pure.
+ * Users other than root and the owner who can replace a file, by writing it or a directory above it.
  *
- * @param at what is open to them
- * @param who in words
- * @param remedy a command
+ * @param at the path that they can write
+ * @param who a description of those users
+ * @param remedy the command that closes the path to them
  */
 public record Writers(Path at, String who, String remedy) {
     private static final String EVERYBODY = "everybody on this machine";
 
     /**
-     * The first that is open.
+     * Returns the first path, from the file upwards, that untrusted users can write.
      *
-     * @param itself empty: nothing is there yet
-     * @param above the directories that lead there, the nearest first
-     * @param trusted the groups that may
+     * @param itself the file's own permissions; empty if it does not exist yet
+     * @param above the directories above it, the nearest first
+     * @param trusted the groups that may write
      */
     public static Optional<Writers> of(Optional<Permissions> itself, List<Permissions> above, Set<Integer> trusted) {
-        // Whoever may write a sticky directory exchanges nothing in it, but makes what is missing.
+        // In a sticky directory, other users cannot replace a file, but they can create one that is missing.
         Stream<Permissions> missing =
                 itself.isPresent() ? Stream.empty() : above.stream().limit(1);
         return Stream.of(itself.stream(), missing, above.stream().filter(directory -> !directory.isSticky()))
@@ -42,7 +42,7 @@ public record Writers(Path at, String who, String remedy) {
                 : Optional.empty();
     }
 
-    /** Whether anybody may connect to a socket there. */
+    /** Returns whether every user of this machine can connect to the socket. */
     public static boolean isForEverybody(Optional<Permissions> socket, List<Permissions> above) {
         return socket.filter(Permissions::isWrittenByOthers).isPresent()
                 && above.stream().allMatch(Permissions::isPassedByOthers);

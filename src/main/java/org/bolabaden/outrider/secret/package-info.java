@@ -1,6 +1,6 @@
 /**
- * Files with secrets in them: read only when nobody else could have exchanged them. In comes a path, out goes the text, or
- * why not, in words that never hold any of it. Also who may write a path at all.
+ * Reads files with secrets, but only if no other user could have replaced them. Error messages never contain a file's
+ * content. The package also tells who may write a path.
  */
 @NullMarked
 package org.bolabaden.outrider.secret;

@@ -30,9 +30,10 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.Stage;
 import org.bolabaden.outrider.registry.StatusPageSettings;
 
-/** Serves the status page for everybody. Each answer is made once a second at the most, however many ask. */
+/** Serves the public status page. Each response is generated at most once a second, however many clients ask. */
 public final class PublicListener implements Stage {
-    // Strangers must not take the descriptors that checks need: the oldest connection makes room.
+    // Connections are limited, so that the public cannot use up the file descriptors that checks need. The oldest one
+    // is closed to make room.
     private static final int MOST_CONNECTIONS = 128;
     private static final int IDLE_SECONDS = 10;
     private static final long FRESH_NANOS = 1_000_000_000;
@@ -50,7 +51,7 @@ public final class PublicListener implements Stage {
 
     private record Answer(int status, String type, String body) {}
 
-    /** Listens once the settings ask for it. */
+    /** Creates the stage, which listens once {@code status_page} is configured. */
     public PublicListener(Vertx vertx, HistoryStage history, EventSink events) {
         this.vertx = vertx;
         this.history = history;
@@ -101,7 +102,7 @@ public final class PublicListener implements Stage {
                 ? fresh(String.valueOf(request.path()))
                 : new Answer(405, "text/plain", "This page can only be read.\n");
         if (request.response().writeQueueFull()) {
-            // He asks on without reading.
+            // The client keeps sending requests without reading the responses.
             request.connection().close();
             return;
         }

@@ -12,13 +12,16 @@ import org.bolabaden.outrider.history.Uptime;
 import org.bolabaden.outrider.observe.Markup;
 import org.bolabaden.outrider.overview.Condition;
 
-/** All that everybody may know, as a page, as JSON and as badges. Pure. */
+/** The public status, rendered as a page, as JSON and as badges. */
 record PublicStatus(String title, List<Row> services) {
-    // Wide enough for Verdana at 11 px.
+    // The width of one letter in a badge, enough for Verdana at 11 px.
     private static final int LETTER = 7;
     private static final int MARGIN = 12;
 
-    /** A service. That a backend is down while another one serves is nobody's business. */
+    /**
+     * One service on the public page. It is shown as up while any backend serves, because the failure of a single
+     * backend is not public.
+     */
     record Row(String name, Condition condition, Uptime uptime) {
         Row {
             condition = condition == Condition.TROUBLE ? Condition.WELL : condition;
@@ -52,7 +55,7 @@ record PublicStatus(String title, List<Row> services) {
                             percent(uptime.year()));
         }
 
-        /** With its state, or with the uptime of 30 days. */
+        /** Returns the service's badge, with its state or with its uptime over 30 days. */
         String badge(boolean month) {
             String value = month ? percent(uptime.month()) : word();
             String colour =

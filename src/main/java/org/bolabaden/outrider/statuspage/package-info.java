@@ -1,6 +1,6 @@
 /**
- * In: the state and uptime of chosen services. Out: a page and badges for everybody, on a listener of their own. It never sees an
- * address, a node, a reason or a file name.
+ * Serves a public page and badges with the state and uptime of chosen services, on a separate listener. It never sees
+ * an address, a node, a reason or a file name.
  */
 @NullMarked
 package org.bolabaden.outrider.statuspage;

@@ -12,18 +12,20 @@ import org.bolabaden.outrider.process.Commands;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells systemd how the service is: ready once it checks, alive at half of the watchdog's time and only while it works, and
- * stopping. A thread of its own; what it cannot deliver is told once, and changes nothing else.
+ * Reports the service's state to systemd: ready once it checks backends, alive at half the watchdog's interval while
+ * its threads work, and stopping. It has its own thread. A failure to notify is reported once and affects nothing else.
  *
- * <p>It is said by {@code systemd-notify}: Java has no datagram sockets of the Unix kind. The unit needs
- * {@code NotifyAccess=all} for that, and it costs a process of 5 ms every 15 s. The other ways are worse: not every
- * native-image has the foreign function interface to call libc, and Netty's native transport unpacks a library at run time.
+ * <p>The messages are sent by {@code systemd-notify}, because Java has no UNIX datagram sockets. The unit needs
+ * {@code NotifyAccess=all} for that, and it costs a process of 5 ms every 15 s. The alternatives are worse: not every
+ * native-image has the foreign function interface to call libc, and Netty's native transport unpacks a library at run
+ * time.
  */
 public final class SystemdNotify implements AutoCloseable {
     private static final String PROGRAM = "systemd-notify";
-    // systemd-notify itself gives up on a manager that does not read after five seconds.
+    // The limit is just above the five seconds after which systemd-notify itself gives up on a manager that does not
+    // read.
     private static final Duration LIMIT = Duration.ofSeconds(6);
-    // A stop shall not wait for a manager that does not listen.
+    // The last message gets a short limit, so that a stop does not wait for a manager that is not listening.
     private static final Duration LAST_LIMIT = Duration.ofSeconds(1);
     private static final Duration PACE = Duration.ofSeconds(5);
     private static final Duration LONGEST_START = Duration.ofSeconds(60);
@@ -41,22 +43,22 @@ public final class SystemdNotify implements AutoCloseable {
     private String status = "";
     private boolean silent;
 
-    /** What is told of. */
+    /** The service whose state is reported to systemd. */
     public interface Service {
-        /** Whether it has begun its work: backends are being checked. */
+        /** Returns whether the service has begun to check backends. */
         boolean begun();
 
-        /** What is wrong with its own threads; empty: they work. */
+        /** Returns what is wrong with the service's own threads, or empty if they work. */
         Optional<String> fault();
 
-        /** How it is, in one line for {@code systemctl status}. */
+        /** Returns the service's state in one line, for {@code systemctl status}. */
         String status();
     }
 
-    private SystemdNotify(SystemdSocket summons, Service service, Consumer<String> failed) {
-        this.environment = Map.of(SystemdSocket.SOCKET, summons.socket());
-        this.watched = summons.watchdog().isPresent();
-        this.pace = summons.watchdog().map(time -> time.dividedBy(2)).orElse(PACE);
+    private SystemdNotify(SystemdSocket socket, Service service, Consumer<String> failed) {
+        this.environment = Map.of(SystemdSocket.SOCKET, socket.socket());
+        this.watched = socket.watchdog().isPresent();
+        this.pace = socket.watchdog().map(time -> time.dividedBy(2)).orElse(PACE);
         this.service = service;
         this.failed = failed;
         this.worker = new Worker(
@@ -64,49 +66,50 @@ public final class SystemdNotify implements AutoCloseable {
     }
 
     /**
-     * Begins to tell, where the environment says that somebody wants to hear it.
+     * Starts to notify systemd, if the environment asks for it.
      *
-     * @param failed takes why nothing could be told, once
+     * @param failed receives the reason, once, when a notification cannot be sent
      */
     public static Optional<SystemdNotify> start(
             Map<String, String> environment, Service service, Consumer<String> failed) {
         Optional<SystemdNotify> manager = SystemdSocket.in(
                         environment, ProcessHandle.current().pid())
-                .map(summons -> new SystemdNotify(summons, service, failed));
+                .map(socket -> new SystemdNotify(socket, service, failed));
         manager.ifPresent(telling -> telling.worker.start());
         return manager;
     }
 
     private Duration turn() {
         if (ready) {
-            tellHowItIs();
+            sendStatus();
         } else if (service.begun() || System.nanoTime() - began >= LONGEST_START.toNanos()) {
-            // A service that is never ready is not kept waiting for ever: what it does then is told by its status.
-            tell(LIMIT, "READY=1", "STATUS=" + service.status());
+            // READY is also sent after a minute without a start, so that systemd does not wait forever. The status line
+            // shows the real state.
+            send(LIMIT, "READY=1", "STATUS=" + service.status());
             ready = true;
         }
         return ready ? pace : LOOK;
     }
 
-    private void tellHowItIs() {
+    private void sendStatus() {
         Optional<String> fault = service.fault();
         String next = fault.map(what -> "stuck: " + what).orElseGet(service::status);
         boolean alive = watched && fault.isEmpty();
-        boolean news = !next.equals(status);
-        if (alive && news) {
-            tell(LIMIT, "WATCHDOG=1", "STATUS=" + next);
+        boolean changed = !next.equals(status);
+        if (alive && changed) {
+            send(LIMIT, "WATCHDOG=1", "STATUS=" + next);
         } else if (alive) {
-            tell(LIMIT, "WATCHDOG=1");
-        } else if (news) {
-            tell(LIMIT, "STATUS=" + next);
+            send(LIMIT, "WATCHDOG=1");
+        } else if (changed) {
+            send(LIMIT, "STATUS=" + next);
         }
         status = next;
     }
 
-    private void tell(Duration limit, String... assignments) {
+    private void send(Duration limit, String... assignments) {
         @Nullable
         String fault =
-                switch (commands.run(words(assignments), environment, limit)) {
+                switch (commands.run(command(assignments), environment, limit)) {
                     case Commands.Result.Ended ended when ended.exit() == 0 -> null;
                     case Commands.Result.Ended ended -> PROGRAM + " ended with " + ended.exit() + ": " + ended.output();
                     case Commands.Result.TimedOut late ->
@@ -122,16 +125,16 @@ public final class SystemdNotify implements AutoCloseable {
         silent = fault != null;
     }
 
-    private static List<String> words(String... assignments) {
+    private static List<String> command(String... assignments) {
         return Stream.concat(Stream.of(PROGRAM), Arrays.stream(assignments)).toList();
     }
 
-    /** Says that the service is stopping, and no more. */
+    /** Tells systemd that the service is stopping, and ends all notifications. */
     @Override
     public void close() {
         worker.close();
         worker.stop(LAST_LIMIT);
-        tell(LAST_LIMIT, "STOPPING=1", "STATUS=stopping; the proxies keep their last state");
+        send(LAST_LIMIT, "STOPPING=1", "STATUS=stopping; the proxies keep their last state");
         commands.close();
     }
 }

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the environment says that systemd wants to hear from this process.
+ * The notifications that systemd requests from this process through its environment.
  *
- * @param socket where it listens
- * @param watchdog after how long without a word from us it takes the service for hung; empty: it does not ask
+ * @param socket the socket on which systemd listens
+ * @param watchdog the silence after which systemd takes the service for hung; empty if there is no watchdog
  */
 record SystemdSocket(String socket, Optional<Duration> watchdog) {
     static final String SOCKET = "NOTIFY_SOCKET";
@@ -16,8 +16,8 @@ record SystemdSocket(String socket, Optional<Duration> watchdog) {
     /**
      * Reads {@code NOTIFY_SOCKET}, {@code WATCHDOG_USEC} and {@code WATCHDOG_PID}.
      *
-     * @param pid this process: a watchdog that is meant for our parent is none of ours
-     * @return empty: nobody asked
+     * @param pid this process's id; a watchdog that is meant for its parent is ignored
+     * @return empty if systemd requests no notifications
      */
     static Optional<SystemdSocket> in(Map<String, String> environment, long pid) {
         String socket = environment.getOrDefault(SOCKET, "");
@@ -31,7 +31,7 @@ record SystemdSocket(String socket, Optional<Duration> watchdog) {
     }
 
     private static Optional<Duration> micros(String text) {
-        // Eighteen digits fit into a long.
+        // The number is limited to eighteen digits, which always fit into a long.
         if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) == 0) {
             return Optional.empty();
         }

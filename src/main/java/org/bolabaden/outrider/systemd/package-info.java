@@ -1,6 +1,6 @@
 /**
- * What this program tells the service manager that started it: in comes whether it works, out go {@code READY=1},
- * {@code WATCHDOG=1} and the like. Where no service manager asks for that, nothing of it runs.
+ * Reports this program's state to the service manager that started it, with {@code READY=1}, {@code WATCHDOG=1} and
+ * similar messages. Nothing here runs if no service manager asks for them.
  */
 @NullMarked
 package org.bolabaden.outrider.systemd;

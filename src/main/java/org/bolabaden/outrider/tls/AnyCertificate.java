@@ -8,7 +8,10 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** TLS without a look at the certificate: with a server on this machine, or where services.yaml says {@code verify: false}. */
+/**
+ * A trust manager that accepts any certificate. It is for servers on this machine, and for {@code verify: false} in
+ * services.yaml.
+ */
 public final class AnyCertificate implements X509TrustManager {
     private AnyCertificate() {}
 

@@ -3,14 +3,14 @@ package org.bolabaden.outrider.tls;
 import java.util.Optional;
 import org.bolabaden.outrider.observe.Event;
 
-/** What is told of certificates whose files changed. Pure. */
+/** Makes the events for TLS files that have changed. */
 public final class CertificateEvents {
     private CertificateEvents() {}
 
     /**
-     * The event, if there is one to tell.
+     * Returns the event for the result of checking the files, if it needs one.
      *
-     * @param setting where the files are named, {@code api.tls} or {@code peers}
+     * @param setting the key that names the files, {@code api.tls} or {@code peers}
      */
     public static Optional<Event> of(String setting, ReloadingTlsFiles.Look look) {
         return switch (look) {

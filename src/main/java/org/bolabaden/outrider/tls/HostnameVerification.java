@@ -16,16 +16,16 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSessionContext;
 
 /**
- * TLS with the JDK to a peer whose certificate must have a given name, whatever address it is reached at. Clients of Redis and
- * of mail servers connect to addresses and tell the TLS engine nothing else.
+ * Makes the JDK's TLS verify a server's certificate against a given name, whatever address the server is reached at.
+ * The Redis and mail clients connect to addresses, and give the TLS engine no name.
  */
 public final class HostnameVerification extends SSLEngineOptions {
     private final String name;
 
     /**
-     * For one peer.
+     * Creates the options for one server.
      *
-     * @param name a DNS name or an IP address
+     * @param name the DNS name or IP address that its certificate must have
      */
     public HostnameVerification(String name) {
         this.name = name;
@@ -66,7 +66,8 @@ public final class HostnameVerification extends SSLEngineOptions {
         }
 
         @Override
-        @SuppressWarnings("deprecation") // An abstract method of netty's own base class.
+        // The deprecated type is unavoidable, because this method is abstract in Netty's base class.
+        @SuppressWarnings("deprecation")
         public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
             return context.applicationProtocolNegotiator();
         }
@@ -86,7 +87,10 @@ public final class HostnameVerification extends SSLEngineOptions {
             return engine;
         }
 
-        /** An address cannot be asked for by SNI; the certificate is verified all the same. */
+        /**
+         * Returns the name for SNI, or empty for an IP address, which SNI cannot carry. The certificate is verified
+         * either way.
+         */
         private java.util.Optional<List<SNIServerName>> serverNames() {
             try {
                 return name.matches("[0-9.]+") || name.contains(":")

@@ -30,19 +30,19 @@ import org.bolabaden.outrider.registry.CheckTls;
 import org.bolabaden.outrider.secret.PlainFile;
 import org.bolabaden.outrider.secret.SecretFile;
 
-/** Certificates and keys from PEM files. */
+/** Reads certificates and keys from PEM files. */
 public final class PemFiles {
-    // Twenty times the bundle of a distribution.
+    // The size limit of a PEM file: twenty times a distribution's CA bundle.
     private static final int LARGEST = 4 * 1024 * 1024;
 
-    // Of a key store that exists for the length of a call.
+    // The key store needs no password, because it exists only in memory during one call.
     private static final char[] NO_PASSWORD = {};
 
     static final String ALIAS = "own";
 
     private PemFiles() {}
 
-    /** How a file looks from outside; the same while it is the same. */
+    /** A file's metadata, which stays equal as long as the file is unchanged. */
     public record Stamp(FileTime modified, long size, Object key) {}
 
     /** What a file was needed for. */
@@ -64,29 +64,29 @@ public final class PemFiles {
         private final Purpose purpose;
 
         UnreadableException(Purpose purpose, Path file, Exception cause) {
-            super((cause instanceof NoSuchFileException ? QuotableText.missing(file) : file) + ": " + words(cause));
+            super((cause instanceof NoSuchFileException ? QuotableText.missing(file) : file) + ": " + describe(cause));
             this.purpose = purpose;
         }
 
-        // The message of these is the path alone.
-        private static String words(Exception cause) {
+        // Describes the cause in own words, because the message of a missing or forbidden file is only its path.
+        private static String describe(Exception cause) {
             return switch (cause) {
                 case NoSuchFileException missing -> "no such file";
                 case AccessDeniedException denied -> "may not be read by this user";
                 case PlainFile.UnfitException unfit -> String.valueOf(unfit.getMessage());
                 case UnusablePemException ours -> String.valueOf(ours.getMessage());
-                // Not its words, which may repeat what is in the file.
+                // The cause's message is left out, because it may quote the file's content.
                 default -> cause.getClass().getSimpleName();
             };
         }
 
-        /** The detail of a failed check. */
+        /** Returns the failure reason for a health check that could not read the file. */
         public String word() {
             return purpose.word;
         }
     }
 
-    /** The files' present stamps. */
+    /** Returns the current stamps of the CA, certificate and key files. */
     public static List<Stamp> stamps(Optional<Path> authorities, Optional<CheckTls.Credentials> credentials) {
         return Stream.concat(
                         authorities.stream().map(file -> stamp(Purpose.AUTHORITIES, file)),
@@ -96,7 +96,7 @@ public final class PemFiles {
                 .toList();
     }
 
-    /** Trusts those in the file, and nobody else. */
+    /** Returns trust managers that trust only the CAs in the file. */
     public static TrustManager[] authorities(Path file) {
         try {
             KeyStore authorities = empty();
@@ -111,7 +111,7 @@ public final class PemFiles {
         }
     }
 
-    /** Shows that certificate, which is called {@link #ALIAS} there. */
+    /** Returns key managers that present the certificate, under the name {@link #ALIAS}. */
     public static KeyManager[] credentials(CheckTls.Credentials files) {
         try {
             KeyStore store = empty();
@@ -125,7 +125,7 @@ public final class PemFiles {
         }
     }
 
-    /** The certificates in a file, that of whom it is about first. */
+    /** Returns the certificates in a file, the server's own first. */
     static List<X509Certificate> chain(Path file) {
         try {
             return certificates(file).stream()
@@ -160,7 +160,7 @@ public final class PemFiles {
             throws IOException, GeneralSecurityException {
         CertificateFactory x509 = CertificateFactory.getInstance("X.509");
         List<Certificate> found = new ArrayList<>();
-        // A file may hold the key besides.
+        // Other PEM blocks are skipped, because the file may also hold the key.
         for (String part : text(file).split("(?=-----BEGIN )", -1)) {
             if (part.startsWith("-----BEGIN CERTIFICATE-----")) {
                 byte[] bytes = part.getBytes(StandardCharsets.ISO_8859_1);

@@ -15,15 +15,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Private keys in PEM (RFC 7468): PKCS#8 of any kind that the JDK has, PKCS#1 for RSA, and SEC1 for EC. By the JDK only: a
- * command of the node's, which lives for a tenth of a second, reads one as well. Pure.
+ * Parses private keys in PEM (RFC 7468): PKCS#8 of any kind that the JDK supports, PKCS#1 for RSA, and SEC1 for EC. It
+ * uses only the JDK, because commands, which run for a tenth of a second, read keys too.
  */
 public final class PrivateKeys {
     private static final Pattern BLOCK = Pattern.compile(
             "-----BEGIN (RSA |EC )?PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END (?:RSA |EC )?PRIVATE KEY-----");
     private static final List<String> KINDS = List.of("EC", "RSA", "EdDSA", "RSASSA-PSS");
-    // As DER: version 0, rsaEncryption without parameters, id-ecPublicKey, and the curves that the JDK has (RFC 5958,
-    // RFC 5480).
+    // These constants are DER: version 0, rsaEncryption without parameters, id-ecPublicKey, and the curves that the JDK
+    // has (RFC 5958, RFC 5480).
     private static final byte[] VERSION = HexFormat.of().parseHex("020100");
     private static final byte[] RSA = HexFormat.of().parseHex("300d06092a864886f70d0101010500");
     private static final byte[] EC = HexFormat.of().parseHex("06072a8648ce3d0201");
@@ -32,9 +32,9 @@ public final class PrivateKeys {
     private PrivateKeys() {}
 
     /**
-     * The first one in the text.
+     * Parses the first private key in the text.
      *
-     * @throws IOException when there is none, or it is of no known kind; never with any of it
+     * @throws IOException when there is none, or it is of an unknown kind; the message never quotes the key
      */
     public static PrivateKey read(String text) throws IOException {
         Matcher block = BLOCK.matcher(text);
@@ -73,7 +73,7 @@ public final class PrivateKeys {
         return Der.element(Der.SEQUENCE, VERSION, algorithm, Der.element(Der.OCTETS, content));
     }
 
-    /** SEC1 names the curve in its field [0] (RFC 5915); PKCS#8 wants it in front. */
+    /** Extracts the curve from a SEC1 key's field [0] (RFC 5915), because PKCS#8 needs it in front of the key. */
     private static byte[] curveOf(byte[] sec1) throws UnusablePemException {
         String digits = HexFormat.of().formatHex(sec1);
         return CURVES.stream()

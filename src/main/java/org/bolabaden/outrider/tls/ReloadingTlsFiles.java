@@ -16,8 +16,8 @@ import javax.net.ssl.X509KeyManager;
 import org.bolabaden.outrider.registry.CheckTls;
 
 /**
- * What this sidecar shows of itself and whom it trusts, as the files are, also when they are exchanged while it runs. Files that
- * cannot be used leave in force what was read before.
+ * This sidecar's certificate and trusted CAs, reloaded when their files change. If new files are unusable, the previous
+ * ones stay in force.
  */
 public final class ReloadingTlsFiles {
     private final Optional<CheckTls.Credentials> own;
@@ -28,24 +28,25 @@ public final class ReloadingTlsFiles {
     private String fault = "";
     private int inARow;
 
-    /** What a look found. */
+    /** The result of checking the TLS files for changes. */
     public sealed interface Look {
-        /** Nothing new. */
+        /** The files have not changed, or a fault in them needs no report now. */
         record Same() implements Look {}
 
-        /** They were exchanged: whoever uses them has to take the new ones. */
+        /** The files were replaced, and their users must switch to the new certificate and CAs. */
         record Renewed() implements Look {}
 
         /**
-         * They cannot be used, for the second look in a row: files are exchanged one after the other. Told once.
+         * The files are unusable in two checks in a row. One failure is tolerated, because files are replaced one after
+         * the other. This is returned once for each fault.
          *
-         * @param why with the file's name
+         * @param why the fault, with the file's name
          */
         record Unusable(String why) implements Look {}
     }
 
     /**
-     * Reads them.
+     * Reads the certificate, key and CA files.
      *
      * @throws PemFiles.UnreadableException when one cannot be used
      */
@@ -57,17 +58,20 @@ public final class ReloadingTlsFiles {
         authorities = trusted.map(ReloadingTlsFiles::authorities);
     }
 
-    /** What this sidecar shows; empty: nothing. */
+    /** Returns the certificate that this sidecar presents, or empty if it has none. */
     public Optional<X509ExtendedKeyManager> credentials() {
         return credentials;
     }
 
-    /** Whom it trusts; empty: nobody was named. */
+    /** Returns the CAs that this sidecar trusts, or empty if none are configured. */
     public Optional<X509ExtendedTrustManager> authorities() {
         return authorities;
     }
 
-    /** Looks whether the files have changed, and takes them up. Reads files: not for an event loop. */
+    /**
+     * Checks whether the files have changed, and reloads them if so. It reads files, so do not call it on an event
+     * loop.
+     */
     public synchronized Look look() {
         try {
             List<PemFiles.Stamp> now = PemFiles.stamps(trusted, own);
@@ -75,7 +79,7 @@ public final class ReloadingTlsFiles {
                 fault = "";
                 return new Look.Same();
             }
-            // Both are read before one is taken up.
+            // Read both the certificate and the CAs before either is replaced.
             Optional<X509ExtendedKeyManager> keys = own.map(ReloadingTlsFiles::credentials);
             Optional<X509ExtendedTrustManager> trust = trusted.map(ReloadingTlsFiles::authorities);
             credentials = keys;

@@ -17,9 +17,9 @@ import org.bolabaden.outrider.registry.CheckTls;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * How a command on this node meets the sidecar that it runs on: it believes the very certificate that watcher.yaml names for
- * it, whatever name and authority that has, or one that the fleet's authorities vouch for, which may have been exchanged a
- * moment ago. Shows what the node shows to its peers.
+ * The TLS settings with which a command connects to this node's sidecar. It trusts the exact certificate that
+ * watcher.yaml names, whatever its name and CA. It also trusts one that the fleet's CAs signed, because the file may
+ * have just been replaced. It presents the node's client certificate for peers.
  */
 public final class SidecarTls implements X509TrustManager {
     private final List<X509Certificate> own;
@@ -31,7 +31,7 @@ public final class SidecarTls implements X509TrustManager {
     }
 
     /**
-     * What its connections are made with.
+     * Returns the socket factory for a command's connections.
      *
      * @throws PemFiles.UnreadableException when a file cannot be used
      */
@@ -51,7 +51,7 @@ public final class SidecarTls implements X509TrustManager {
         }
     }
 
-    // Nobody asks for one without client_ca_file; the key may then be of another user.
+    // Without client_ca_file no client certificate is needed, so the key is not read; it may belong to another user.
     private static KeyManager[] shown(NodeSettings settings, NodeSettings.ApiTls tls) {
         Optional<CheckTls.Credentials> credentials =
                 tls.clientCa().isPresent() ? settings.clientCredentials() : Optional.empty();

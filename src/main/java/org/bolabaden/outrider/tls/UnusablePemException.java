@@ -2,7 +2,7 @@ package org.bolabaden.outrider.tls;
 
 import java.io.IOException;
 
-/** What is wrong with a key or a certificate, in words of our own: none of what is in its file is among them. */
+/** Says what is wrong with a key or a certificate. The message is Outrider's own, and never quotes the file. */
 final class UnusablePemException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -1,6 +1,6 @@
 /**
- * Certificates, keys and authorities from PEM files, and those of this sidecar itself as their files change. In come paths,
- * out go the JDK's key and trust managers. Decides about nobody, and shows no key to anybody.
+ * Reads certificates, keys and CAs from PEM files into the JDK's key and trust managers, and reloads this sidecar's own
+ * when their files change. It makes no access decisions, and never reveals a key.
  */
 @NullMarked
 package org.bolabaden.outrider.tls;

@@ -5,18 +5,18 @@ import java.util.Optional;
 import org.bolabaden.outrider.certificates.NameSet;
 import org.bolabaden.outrider.frontdoor.ShownChain;
 
-/** What the edge answered to a handshake for one name. */
+/** The result of a TLS handshake with this node's proxy for one name. */
 sealed interface EdgeAnswer {
-    /** It showed a certificate for that name, whatever its dates. */
+    /** The proxy presented a certificate for the name, whatever its dates. */
     record Shows(ShownCertificate certificate) implements EdgeAnswer {}
 
-    /** It showed a certificate for other names, or refused the name. */
+    /** The proxy presented a certificate for other names, or refused the name. */
     record HasNone() implements EdgeAnswer {}
 
-    /** It does not listen, or did not get as far as a certificate. */
+    /** The proxy does not listen, or the handshake failed before a certificate was sent. */
     record Silent() implements EdgeAnswer {}
 
-    /** What a handshake for that name means. */
+    /** Interprets the chain that the proxy presented for a name. */
     static EdgeAnswer of(ShownChain shown, String name) {
         return shown.chain().stream()
                 .limit(1)

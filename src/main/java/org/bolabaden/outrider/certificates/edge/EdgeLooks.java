@@ -14,11 +14,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The edge's last answer for each name, and which name to ask for next. Not thread-safe.
+ * Keeps the proxy's last handshake result for each name, and decides which name to test next. It is not thread-safe.
  *
- * <p>While all is well, one name is asked for every ten seconds, in turn; when its certificate has changed, all others follow at once. A
- * name that is new or in doubt is asked for again after 1, 4 and 16 seconds, and then twice a minute while it lacks a valid certificate
- * that it had or could have.
+ * <p>While all is well, one name is tested every ten seconds, in turn. If its certificate has changed, all other names
+ * are tested at once. A name that is new or in doubt is tested again after 1, 4 and 16 seconds, and then twice a minute
+ * while it lacks a valid certificate that it had or could have.
  */
 final class EdgeLooks {
     private static final long IN_TURN = Duration.ofSeconds(10).toNanos();
@@ -29,7 +29,7 @@ final class EdgeLooks {
     private final Function<String, EdgeAnswer> edge;
     private final Map<String, Look> looks = new HashMap<>();
 
-    /** The pause is from this look to the next, if the name stays in doubt. */
+    /** The last test of a name. The pause is the time until its next test, if the name stays in doubt. */
     private record Look(EdgeAnswer answer, long at, long pause) {}
 
     EdgeLooks(Function<String, EdgeAnswer> edge) {
@@ -37,10 +37,10 @@ final class EdgeLooks {
     }
 
     /**
-     * Asks for the names that are due, and returns all answers.
+     * Tests the names that are due, and returns the results for all names.
      *
-     * @param doubted the names whose last answer is likely to change
-     * @param now the nano clock
+     * @param doubted the names whose last result is likely to change
+     * @param now the current {@link System#nanoTime}
      */
     Map<String, EdgeAnswer> look(Set<String> names, Predicate<String> doubted, long now) {
         looks.keySet().retainAll(names);
@@ -51,7 +51,7 @@ final class EdgeLooks {
         while (!open.isEmpty()) {
             String name = open.remove();
             Look before = looks.get(name);
-            // An edge that is down is not asked for each of its names.
+            // Once the proxy is known to be down, its remaining names are not tested.
             EdgeAnswer answer = silent ? new EdgeAnswer.Silent() : edge.apply(name);
             silent = answer instanceof EdgeAnswer.Silent && (silent || isDown(name));
             if (before != null && !(answer instanceof EdgeAnswer.Silent) && !answer.equals(before.answer())) {
@@ -64,7 +64,10 @@ final class EdgeLooks {
         return answers;
     }
 
-    /** One name may be passed through to a backend that is down; a second one tells. */
+    /**
+     * Tests a second name to learn whether the proxy itself is down. The first may be passed through to a backend that
+     * is down.
+     */
     private boolean isDown(String silent) {
         return looks.keySet().stream()
                 .filter(other -> !other.equals(silent))
@@ -73,7 +76,10 @@ final class EdgeLooks {
                 .isPresent();
     }
 
-    /** A proxy that restarts has the same certificate afterwards, so silence keeps the last answer. */
+    /**
+     * Records a result. Silence keeps the previous result, because a proxy that restarts has the same certificate
+     * afterwards.
+     */
     private void note(String name, @Nullable Look before, EdgeAnswer answer, long now) {
         if (before == null || !(answer instanceof EdgeAnswer.Silent || answer.equals(before.answer()))) {
             looks.put(name, new Look(answer, now, FIRST_PAUSE));
@@ -82,7 +88,7 @@ final class EdgeLooks {
         }
     }
 
-    /** The proxy was given other certificates: doubted names are asked for soon again. */
+    /** Makes doubted names due again soon, after the proxy was given new certificates. */
     void hurry(long now) {
         looks.replaceAll((name, look) -> new Look(look.answer(), now, FIRST_PAUSE));
     }

@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.certificates.CertificateProblem;
 
-/** What an operator is told of the edge's certificates. Pure. */
+/** Turns the state of the proxy's certificates into problems for the operator. */
 final class EdgeProblems {
     private EdgeProblems() {}
 
     /**
-     * All of them.
+     * Returns all problems with the proxy's certificates.
      *
      * @param missing the names that have lacked the fleet's certificate for long enough
      */
@@ -25,7 +25,7 @@ final class EdgeProblems {
         return Stream.concat(ending, ignored).toList();
     }
 
-    /** The same before and after its end. */
+    /** Returns the subject of a certificate's problem, which is the same before and after it expires. */
     static String subject(ShownCertificate certificate) {
         return "certificate for " + certificate.names().names().getFirst() + " until " + certificate.notAfter();
     }

@@ -15,19 +15,20 @@ import org.bolabaden.outrider.certificates.CertificateFacts;
 import org.bolabaden.outrider.certificates.NewestValid;
 
 /**
- * What the edge shows, beside what it could show. Pure.
+ * The certificates that this node's proxy presents, compared with those that it could present.
  *
- * <p>A node gives up a public record when other nodes are likely to serve its visitors better. That is so if the fleet has a valid
- * certificate for one of the record's names and this node does not show it. It is also so if half of the record's names show an expired
- * certificate: for a single forgotten name among many, all nodes but one would leave, and no visitor would gain.
+ * <p>A node withdraws a public DNS record when other nodes are likely to serve its clients better. That is so if the
+ * fleet has a valid certificate for one of the record's names and this node does not present it. It is also so if half
+ * of the record's names have an expired certificate. A single forgotten name among many is not enough: all nodes but
+ * one would withdraw, and no client would gain.
  *
- * @param answers by name
- * @param held the certificates of the fleet that this node has
+ * @param answers the handshake result for each name
+ * @param held the fleet's certificates that this node has
  * @param offered those that its peers have
  */
 record EdgeView(
         Map<String, EdgeAnswer> answers, List<CertificateFacts> held, List<CertificateFacts> offered, Instant now) {
-    /** The names for which the fleet has a valid certificate, and this node does not serve it. */
+    /** The names for which the fleet has a valid certificate, but this node does not present it. */
     Set<String> missing() {
         Stream<String> ofFleet = offered.stream().flatMap(one -> one.names().names().stream());
         return Stream.concat(answers.keySet().stream(), ofFleet)
@@ -38,7 +39,10 @@ record EdgeView(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Whether the last answer for that name is likely to change: there was none, it is bad, or this node holds a newer certificate. */
+    /**
+     * Returns whether a name's last result is likely to change: there was none, it is bad, or this node holds a newer
+     * certificate.
+     */
     boolean doubts(String name) {
         return switch (answer(name)) {
             case EdgeAnswer.Silent unknown -> true;
@@ -60,9 +64,9 @@ record EdgeView(
     }
 
     /**
-     * Why this node should not be in the record of that name; empty: it should.
+     * Returns why this node should withdraw from the DNS record, or empty if it should stay.
      *
-     * @param missing those of {@link #missing} that have been so for long enough
+     * @param missing the names of {@link #missing} that have been missing for long enough
      */
     Optional<String> against(String record, Set<String> missing) {
         List<String> shown = answers.keySet().stream()
@@ -84,12 +88,15 @@ record EdgeView(
         return answers.getOrDefault(name, new EdgeAnswer.Silent());
     }
 
-    /** A wildcard of DNS, unlike that of a certificate, stands for any number of labels. */
+    /**
+     * Returns whether the DNS record covers the name. A DNS wildcard, unlike a certificate's, stands for any number of
+     * labels.
+     */
     private static boolean leadsHere(String record, String name) {
         return record.equals(name) || (record.startsWith("*.") && name.endsWith(record.substring(1)));
     }
 
-    /** Each certificate that the edge shows, with the names that it shows it for. */
+    /** Returns each certificate that the proxy presents, with the names for which it does. */
     Map<ShownCertificate, List<String>> shown() {
         Map<ShownCertificate, List<String>> all = new LinkedHashMap<>();
         new TreeMap<>(answers)

@@ -32,12 +32,15 @@ import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Stage;
 
-/** The thread that looks at the edge's certificates. It begins when the node first has an edge with names. */
+/**
+ * The stage that watches which certificates this node's proxy presents. Its thread starts when the node first has a
+ * proxy with names, or shares certificates.
+ */
 public final class EdgeWatch implements Stage, CauseSource {
     private static final Duration BUSY = Duration.ofSeconds(1);
     private static final Duration CALM = Duration.ofSeconds(5);
     private static final Duration LONGEST_TURN = Duration.ofHours(1);
-    // A new certificate reaches all proxies well within this time, and no record is given up meanwhile.
+    // The grace period before a DNS record is withdrawn. A new certificate reaches all proxies well within it.
     private static final Duration GRACE = Duration.ofSeconds(30);
 
     private final FleetCertificates fleet;
@@ -124,9 +127,10 @@ public final class EdgeWatch implements Stage, CauseSource {
     }
 
     /**
-     * Why this node should not be in the public record of each of those names; a name that it can serve is absent.
+     * Returns, for each of the DNS records that this node cannot serve, the reason why.
      *
-     * @return empty in the first seconds, until it is known: a new node must not enter DNS before it has its certificates
+     * @return empty in the first seconds, until that is known, because a new node must not enter DNS before it has its
+     *     certificates
      */
     public Optional<Map<String, String>> unservedRecords(List<String> records) {
         if (!decided && System.nanoTime() - began < 2 * GRACE.toNanos()) {
@@ -139,7 +143,7 @@ public final class EdgeWatch implements Stage, CauseSource {
         return Optional.of(unserved);
     }
 
-    /** Each certificate that the edge shows, with the names that it shows it for. */
+    /** Returns each certificate that the proxy presents, with the names for which it does. */
     public Map<ShownCertificate, List<String>> shown() {
         return found.view().shown();
     }
@@ -148,7 +152,7 @@ public final class EdgeWatch implements Stage, CauseSource {
         return problems.present();
     }
 
-    /** Without expired certificates: the front door reports those, with the names that they break. */
+    /** Omits expired certificates, because the front door check reports those with the names that they break. */
     @Override
     public List<Cause> causes(Instant now) {
         Set<String> expired = shown().keySet().stream()
@@ -160,7 +164,7 @@ public final class EdgeWatch implements Stage, CauseSource {
                 .toList();
     }
 
-    /** Shows the meters of the edge's certificates. */
+    /** Registers the metrics of the proxy's certificates. */
     public void register(SampledMeters meters) {
         meters.gauges(
                 "outrider.edge.certificate.expiry.seconds",
@@ -172,7 +176,10 @@ public final class EdgeWatch implements Stage, CauseSource {
                 () -> seconds(ShownCertificate::lifetime));
     }
 
-    /** Of two certificates with the same first name, the one that ends first. */
+    /**
+     * Returns one series for each first name. Of two certificates with the same first name, the one that expires first
+     * is used.
+     */
     private Map<Tags, Long> seconds(Function<ShownCertificate, Duration> value) {
         Map<Tags, Long> series = new HashMap<>();
         shown().keySet().stream()

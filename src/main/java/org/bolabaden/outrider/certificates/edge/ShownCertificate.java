@@ -6,10 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import org.bolabaden.outrider.certificates.NameSet;
 
-/** A certificate that the edge showed. */
+/** A certificate that this node's proxy presented in a handshake. */
 public record ShownCertificate(NameSet names, Instant notBefore, Instant notAfter) {
     private static final Duration LONGEST_WARNING = Duration.ofDays(14);
-    // Clients renew with a third of the life left, so at a sixth the renewal has failed for a while.
+    // Warn at a sixth of the lifetime: ACME clients renew with a third left, so by then renewal has been failing for a
+    // while.
     private static final int WARNING_PART = 6;
 
     public Duration lifetime() {
@@ -20,7 +21,7 @@ public record ShownCertificate(NameSet names, Instant notBefore, Instant notAfte
         return now.isAfter(notAfter);
     }
 
-    /** Whether it should have been renewed by now. */
+    /** Returns whether the certificate should have been renewed by now. */
     boolean endsSoon(Instant now) {
         return isExpired(
                 now.plus(Collections.min(List.of(LONGEST_WARNING, lifetime().dividedBy(WARNING_PART)))));

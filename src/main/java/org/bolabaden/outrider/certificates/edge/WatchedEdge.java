@@ -22,17 +22,20 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 
 /**
- * Where this node's edge ends TLS, and for which names.
+ * The address at which this node's proxy terminates TLS, and the names to test there.
  *
- * @param names a pattern is asked for by a name that it takes
+ * @param names host names; a wildcard is represented by a name that it matches
  */
 record WatchedEdge(Endpoint address, Set<String> names) {
     private static final String LOOPBACK = "127.0.0.1";
     private static final int HTTPS = 443;
-    // Each name costs a handshake at the start.
+    // The number of names is limited, because each costs a handshake at the start.
     private static final int MOST_NAMES = 250;
 
-    /** Empty: the settings do not tell where the edge is, it has no names, or its certificates are not to be judged. */
+    /**
+     * Returns the proxy to watch. It is empty if the settings do not give its address, it has no names, or the
+     * certificate check is off.
+     */
     static Optional<WatchedEdge> of(NodeSettings settings, Registry registry) {
         if (settings.healthChecks()
                 .frontDoor()
@@ -59,7 +62,10 @@ record WatchedEdge(Endpoint address, Set<String> names) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Where the other nodes reach it, if that is on this machine; else at the same port of the loopback. */
+    /**
+     * Returns Traefik's address: the one that other nodes use if that is on this machine, and else the same port on
+     * loopback.
+     */
     private static Optional<Endpoint> traefik(NodeSettings settings, Registry registry) {
         boolean known =
                 settings.discovery().isPresent() || settings.certificates().isPresent();

@@ -1,6 +1,7 @@
 /**
- * Watches which certificate this node's own edge shows for each of its names, wherever that certificate came from. What ends soon becomes
- * a cause and a metric, and a node that cannot serve its names gives up their public records. It sends no request, only handshakes.
+ * Watches which certificate this node's proxy presents for each of its names, wherever that certificate came from. A
+ * certificate that expires soon appears in the status and in a metric, and a node that cannot serve its names withdraws
+ * their public DNS records. It makes only TLS handshakes, and sends no request.
  */
 @NullMarked
 package org.bolabaden.outrider.certificates.edge;

@@ -10,16 +10,17 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Shows that the account in a report is that of a node with the peers' token. Every node answers challenges for the accounts that it hears
- * of, and a program without the token may be able to write reports into the fleet's Redis or etcd.
+ * Proves that the ACME account in a report belongs to a node that has the peers' token. Every node answers challenges
+ * for the accounts that it hears of, and a program without the token may be able to write reports into the fleet's
+ * Redis or etcd.
  *
- * @param proofOf the proof of an account's thumbprint under the peers' token; empty: this node has no token that is fit for it
+ * @param proofOf the proof of an account's thumbprint under the peers' token; empty if this node has no suitable token
  */
 public record AccountProofs(Function<String, Optional<String>> proofOf) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String PROOF = "proof";
 
-    /** The text of this node's report, with the proof of its account. */
+    /** Returns this node's report with the proof of its account added. */
     String added(String report) {
         ObjectNode all = (ObjectNode) tree(report);
         expected(all).ifPresent(proof -> all.put(PROOF, proof));

@@ -17,21 +17,21 @@ import org.shredzone.acme4j.connector.Resource;
 import org.shredzone.acme4j.exception.AcmeException;
 
 /**
- * The authority, as this node's account speaks with it (RFC 8555). Every call blocks.
+ * The client of this node's account for the ACME authority (RFC 8555). Every call blocks.
  *
- * @param caFile who signed the authority's own certificate
+ * @param caFile the CAs that signed the authority's own server certificate
  */
 record AcmeAuthority(URI directory, Optional<Path> caFile, String email, KeyPair account) {
-    /** Shorter than the other nodes wait for a node that orders. */
+    /** The time limit of an order. It is shorter than the time that other nodes wait for an ordering node. */
     static final Duration LONGEST_ORDER = Duration.ofMinutes(7);
 
     private static final Duration LONGEST_QUESTION = Duration.ofSeconds(45);
 
     /**
-     * What the authority says of a certificate's renewal.
+     * The authority's advice on renewing a certificate.
      *
-     * @param window empty: the authority suggests none
-     * @param askAgain when it wants to be asked next
+     * @param window when to renew; empty if the authority suggests nothing
+     * @param askAgain when the authority wants to be asked next
      */
     record Suggestion(Optional<RenewalWindow> window, Optional<Duration> askAgain) {}
 
@@ -52,7 +52,7 @@ record AcmeAuthority(URI directory, Optional<Path> caFile, String email, KeyPair
         }
     }
 
-    /** Its time, if it tells it. */
+    /** Returns the authority's current time, if its response has a Date header. */
     Optional<Instant> time() throws OrderException {
         try (AcmeSession open = new AcmeSession(directory, caFile, LONGEST_QUESTION)) {
             try {
@@ -81,7 +81,7 @@ record AcmeAuthority(URI directory, Optional<Path> caFile, String email, KeyPair
     private Suggestion suggestion(AcmeSession open, URL base, String renewalId) throws AcmeException, IOException {
         URL url =
                 URI.create(base.toString().replaceFirst("/?$", "/") + renewalId).toURL();
-        // The question is not signed, so the account's address is never used.
+        // This request is not signed, so the account's URL is never used and any URL will do.
         RenewalInfo info = open.session().login(url, account).bindRenewalInfo(url);
         info.fetch();
         return new Suggestion(

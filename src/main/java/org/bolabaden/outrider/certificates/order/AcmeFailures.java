@@ -11,7 +11,7 @@ import org.bolabaden.outrider.observe.PrintableText;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.exception.AcmeServerException;
 
-/** Says what went wrong with the authority, and what to do about it. */
+/** Explains a failure of the ACME authority, with the remedy. */
 final class AcmeFailures {
     static final String TRIED_AGAIN = "the order is tried again later";
 
@@ -21,9 +21,9 @@ final class AcmeFailures {
     private AcmeFailures() {}
 
     /**
-     * Puts into words what acme4j threw.
+     * Converts an exception of acme4j into a message for the operator.
      *
-     * @param reached what a failure counts as at the point that the order has reached
+     * @param reached the kind of failure that applies at the step that the order has reached
      */
     static OrderException of(Throwable thrown, URI directory, Kind reached, Duration retryAfter) {
         String authority = "the authority at " + directory.getAuthority();
@@ -50,7 +50,9 @@ final class AcmeFailures {
         };
     }
 
-    /** A fault of the authority's own is no verdict on the order. */
+    /**
+     * Converts an ACME problem document. An internal error of the authority does not count as a refusal of the order.
+     */
     static OrderException refused(Problem problem, Kind reached, Duration retryAfter) {
         String type = line(problem.getType().toString().replaceFirst(".*:", ""));
         return new OrderException(

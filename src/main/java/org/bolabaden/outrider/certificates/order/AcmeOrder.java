@@ -38,9 +38,9 @@ final class AcmeOrder {
     private Kind reached = Kind.LOCAL;
 
     /**
-     * What the order has brought.
+     * The result of an order.
      *
-     * @param replaces whether the authority took it for the successor of another certificate
+     * @param replaces whether the authority accepted the certificate as the successor of another
      */
     record Issued(KeyedCertificate certificate, boolean replaces) {}
 
@@ -49,21 +49,21 @@ final class AcmeOrder {
         this.names = names;
     }
 
-    /** What a failure counts as now. */
+    /** Returns the kind of failure that would apply at the order's current step. */
     Kind reached() {
         return reached;
     }
 
     Issued complete(String email, KeyPair account, Optional<String> replaces, ChallengeAnswers answers, NodeName node)
             throws AcmeException, GeneralSecurityException, OrderException, InterruptedException {
-        // For a key that it knows, the authority answers with the account that exists.
+        // For a key that it already knows, the authority returns the existing account.
         Login login = new AccountBuilder()
                 .addEmail(email)
                 .agreeToTermsOfService()
                 .useKeyPair(account)
                 .createLogin(open.session());
         Order order = create(login, replaces);
-        List<Challenge> challenges = shown(order, answers);
+        List<Challenge> challenges = publishAnswers(order, answers);
         reached = Kind.REFUSED;
         for (Challenge challenge : challenges) {
             challenge.trigger();
@@ -86,13 +86,15 @@ final class AcmeOrder {
         } catch (AcmeRateLimitedException limited) {
             throw limited;
         } catch (AcmeServerException notToBeReplaced) {
-            // An order whose certificate was lost has replaced it already, or the account is a new one.
+            // Order without "replaces": an order whose certificate was lost has already replaced it, or the account is
+            // new.
             return login.newOrder().domains(names.names()).create();
         }
     }
 
-    /** The challenges that are still open, with their answers in place. */
-    private List<Challenge> shown(Order order, ChallengeAnswers answers) throws OrderException, InterruptedException {
+    /** Publishes the answers to the order's open challenges, and returns those challenges. */
+    private List<Challenge> publishAnswers(Order order, ChallengeAnswers answers)
+            throws OrderException, InterruptedException {
         List<Challenge> challenges = new ArrayList<>();
         List<ChallengeAnswers.Asked> asked = new ArrayList<>();
         for (Authorization authorization : order.getAuthorizations()) {
@@ -136,7 +138,8 @@ final class AcmeOrder {
         }
     }
 
-    // acme4j's own waiting compares the authority's clock with this node's, and fails when they differ.
+    // This polls by itself, because acme4j's waiting compares the authority's clock with this node's and fails when
+    // they differ.
     private void await(PollableResource resource, Status wanted, Supplier<Optional<Problem>> problem)
             throws AcmeException, OrderException, InterruptedException {
         long end = System.nanoTime() + LONGEST_STEP.toNanos();

@@ -26,7 +26,7 @@ import org.shredzone.acme4j.connector.HttpConnector;
 import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
-/** One conversation with the authority. Its threads and buffers end with it, and it ends at its deadline at the latest. */
+/** One session with the ACME authority. Its threads and buffers end with it, at its deadline at the latest. */
 final class AcmeSession implements AutoCloseable {
     private static final Duration REQUEST = Duration.ofSeconds(20);
 
@@ -35,7 +35,7 @@ final class AcmeSession implements AutoCloseable {
     private final Thread deadline;
     private Optional<HttpHeaders> last = Optional.empty();
 
-    /** Remembers the head of each answer: acme4j hands on neither its date nor the Retry-After of a 503. */
+    /** Keeps the headers of each response, because acme4j exposes neither the Date nor the Retry-After of a 503. */
     private final class WatchedConnection extends DefaultConnection {
         WatchedConnection(HttpConnector connector) {
             super(connector);
@@ -50,9 +50,9 @@ final class AcmeSession implements AutoCloseable {
     }
 
     /**
-     * Connects nowhere yet.
+     * Creates the session without connecting.
      *
-     * @param caFile who signed the authority's own certificate; empty: one that the machine trusts
+     * @param caFile the CAs that signed the authority's server certificate; empty for the system's CAs
      */
     AcmeSession(URI directory, Optional<Path> caFile, Duration longest) throws OrderException {
         client = HttpClient.newBuilder()
@@ -75,7 +75,8 @@ final class AcmeSession implements AutoCloseable {
         session.setLocale(Locale.ENGLISH);
         session.networkSettings().setTimeout(REQUEST);
         session.networkSettings().setCompressionEnabled(false);
-        // The timeout of a request ends with the head of its answer: a body that never ends would hold the thread.
+        // A request's timeout covers only the response's headers, so a body that never ends would block the thread
+        // without this deadline.
         deadline = Thread.ofPlatform().name("acme-deadline").daemon().start(() -> endAfter(longest));
     }
 

@@ -6,11 +6,12 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * The time by which certificates are judged: the authority's once it has told it, else this node's. So a node whose clock is wrong orders
- * neither early nor late, takes a new certificate for valid, and tells its peers instants that they can compare with their own.
+ * The time by which certificates are judged: the authority's once it is known, else this node's. So a node whose clock
+ * is wrong orders neither early nor late, accepts a new certificate as valid, and reports times to its peers that they
+ * can compare with their own.
  */
 public final class AuthorityClock implements InstantSource {
-    // A Date header has whole seconds, and was some time on its way.
+    // Smaller differences are ignored, because a Date header has only whole seconds and takes time to arrive.
     private static final Duration SAME_TIME = Duration.ofSeconds(30);
 
     private final InstantSource own;
@@ -25,7 +26,9 @@ public final class AuthorityClock implements InstantSource {
         return own.instant().plus(offset);
     }
 
-    /** The authority has just said that this is the time; empty: there is no word of an authority. */
+    /**
+     * Adjusts the clock to the time that the authority has just reported. An empty value resets it to this node's time.
+     */
     void set(Optional<Instant> theirs) {
         offset = theirs.filter(time -> differ(own.instant(), time))
                 .map(time -> Duration.between(own.instant(), time))

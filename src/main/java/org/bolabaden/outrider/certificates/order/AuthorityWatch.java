@@ -12,9 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.certificates.KeyedCertificate;
 
-/** What the authority says besides orders: its time, and when each certificate should be renewed. One thread asks; any thread reads. */
+/**
+ * Asks the ACME authority for its time, and for when each certificate should be renewed. One thread asks, and any
+ * thread may read the results.
+ */
 final class AuthorityWatch {
-    // RFC 9773, 4.3.2.
+    // The pauses between requests for renewal information follow RFC 9773, 4.3.2.
     private static final Duration USUAL_PAUSE = Duration.ofHours(6);
     private static final Duration LEAST_PAUSE = Duration.ofMinutes(1);
     private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
@@ -23,7 +26,7 @@ final class AuthorityWatch {
     private final AcmeAuthority authority;
     private final AuthorityClock clock;
     private final Map<String, RenewalWindow> windows = new ConcurrentHashMap<>();
-    // By System.nanoTime(), which no wrong clock moves.
+    // When each certificate is next asked about, by System.nanoTime(), which a wrong clock does not affect.
     private final Map<String, Long> nextQuestion = new HashMap<>();
     private long nextTime = System.nanoTime();
     private long askedAt = nextTime;
@@ -34,7 +37,7 @@ final class AuthorityWatch {
         this.clock = clock;
     }
 
-    /** In whole seconds, as reports have them. */
+    /** Returns the authority's time in whole seconds, the precision that reports use. */
     Instant now() {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS);
     }
@@ -43,7 +46,10 @@ final class AuthorityWatch {
         return Map.copyOf(windows);
     }
 
-    /** Returns true after six hours, or as soon as this node's clock has jumped. */
+    /**
+     * Returns whether the authority's time should be fetched again: after six hours, or as soon as this node's clock
+     * has jumped.
+     */
     boolean isTimeOld() {
         long nanos = System.nanoTime();
         return nanos - nextTime >= 0 || AuthorityClock.differ(askedWhen.plusNanos(nanos - askedAt), clock.instant());
@@ -61,7 +67,7 @@ final class AuthorityWatch {
     }
 
     /**
-     * Asks about one of these certificates, if a question is due.
+     * Asks for the renewal window of one of the certificates, if one is due.
      *
      * @return whether it asked
      */
@@ -78,7 +84,10 @@ final class AuthorityWatch {
         return due.isPresent();
     }
 
-    /** Returns the pause before the next question. Without an answer, the last window or the certificate's dates decide. */
+    /**
+     * Asks for a certificate's renewal window, and returns the pause before the next request. Without an answer, the
+     * last window or the certificate's dates decide.
+     */
     private Duration ask(KeyedCertificate certificate) {
         Optional<String> id = RenewalId.of(certificate.chain().getFirst());
         if (id.isEmpty() || certificate.facts().isExpired(now())) {

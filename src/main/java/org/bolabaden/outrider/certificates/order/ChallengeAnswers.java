@@ -7,18 +7,18 @@ interface ChallengeAnswers extends AutoCloseable {
     /**
      * One challenge.
      *
-     * @param name without the star of a wildcard
+     * @param name the domain, without the star of a wildcard
      * @param digest the value of the TXT record, for DNS-01
      */
     record Asked(String name, String digest) {}
 
-    /** As ACME calls it: {@code http-01} or {@code dns-01}. */
+    /** Returns the challenge type as ACME names it: {@code http-01} or {@code dns-01}. */
     String type();
 
-    /** Tries what can be tried without the authority. */
+    /** Tests the challenge as far as that is possible without the authority. */
     default void rehearse() throws OrderException, InterruptedException {}
 
-    /** Returns when the authority can see all answers. */
+    /** Publishes the answers, and returns once the authority can see them all. */
     default void show(List<Asked> challenges) throws OrderException, InterruptedException {}
 
     @Override

@@ -16,18 +16,21 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.traefik.OrderRouters;
 
-/** Keeps the way from this node's proxy to the {@link ChallengeListener}. HAProxy's part of it stands in its rendered file. For one thread. */
+/**
+ * Maintains the route from this node's proxy to the {@link ChallengeListener}. HAProxy's part of the route is in its
+ * rendered file. Only one thread may use it.
+ */
 final class ChallengeDoor implements AutoCloseable {
     private final ChallengeListener listener;
     private final EventSink events;
     private Optional<String> fault = Optional.empty();
 
-    ChallengeDoor(Vertx visitors, EventSink events) {
-        this.listener = new ChallengeListener(visitors);
+    ChallengeDoor(Vertx vertx, EventSink events) {
+        this.listener = new ChallengeListener(vertx);
         this.events = events;
     }
 
-    /** Compares, and changes what differs. */
+    /** Brings the listener and Traefik's routers in line with the open challenges. */
     void keep(Configuration running, SortedMap<String, String> thumbprintsByName) throws InterruptedException {
         NodeSettings settings = running.settings();
         Optional<Endpoint> at = CertificateSettings.challengeListener(settings);
@@ -45,19 +48,22 @@ final class ChallengeDoor implements AutoCloseable {
             }
             fault = Optional.empty();
         } catch (IOException failed) {
-            tell("this node cannot answer HTTP-01: " + failed.getMessage() + "; let Outrider listen at "
+            report("this node cannot answer HTTP-01: " + failed.getMessage() + "; let Outrider listen at "
                     + at.map(Endpoint::toString).orElse("its port") + " and write into Traefik's directory");
         }
     }
 
-    private void tell(String what) {
+    private void report(String what) {
         if (!fault.equals(Optional.of(what))) {
             events.emit(Event.warn("certificate_challenges_unanswered").reason(what));
         }
         fault = Optional.of(what);
     }
 
-    /** A Traefik in a network of its own reaches a listener on all addresses at the node's address, and not on loopback. */
+    /**
+     * Returns the listener's address for Traefik. A Traefik in its own network reaches a wildcard listener at the
+     * node's address, not on loopback.
+     */
     private static Endpoint forTraefik(Endpoint listening, Configuration running) {
         if (HostName.literal(listening.host())
                 .filter(InetAddress::isAnyLocalAddress)

@@ -18,10 +18,10 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.traefik.ChallengeRouters;
 
 /**
- * Answers challenges of HTTP-01 for whichever node orders. The answer is the token and the thumbprint of that node's account, so no node
- * has to know the token, or to ask another one. It proves nothing for any other account.
+ * Answers challenges of HTTP-01 for whichever node orders. The answer is the token and the thumbprint of that node's
+ * account, so no node has to know the token, or to ask another one. It proves nothing for any other account.
  *
- * <p>Everybody can reach it through the proxy, so it is a listener of its own with nothing else on it.
+ * <p>Any client can reach it through the proxy, so it is a separate listener that serves nothing else.
  */
 final class ChallengeListener implements AutoCloseable {
     private static final Pattern CHALLENGE =
@@ -35,12 +35,12 @@ final class ChallengeListener implements AutoCloseable {
 
     private record Open(Endpoint at, HttpServer server) {}
 
-    /** Listens nowhere yet. */
+    /** Creates the listener without opening a port. */
     ChallengeListener(Vertx visitors) {
         this.vertx = visitors;
     }
 
-    /** Answers for these names from now on. */
+    /** Sets the names whose challenges are answered, each with the thumbprint of the ordering account. */
     void answerFor(Map<String, String> thumbprintsByName) {
         thumbprints = Map.copyOf(thumbprintsByName);
     }

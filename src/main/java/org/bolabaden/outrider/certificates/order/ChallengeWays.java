@@ -9,10 +9,10 @@ import org.bolabaden.outrider.http.HttpCaller;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * Chooses how the names of a set are proven.
+ * Chooses between HTTP-01 and DNS-01 for a set of names.
  *
- * @param web for the API of a DNS provider
- * @param environment may hold that provider's token
+ * @param web the client for a DNS provider's API
+ * @param environment the variables, which may hold that provider's token
  */
 record ChallengeWays(
         TokenFetcher fetcher, TextPropagation propagation, HttpCaller web, Map<String, String> environment) {

@@ -28,7 +28,7 @@ final class DnsAnswers implements ChallengeAnswers {
     public void show(List<Asked> challenges) throws OrderException, InterruptedException {
         try {
             for (Asked asked : challenges) {
-                // Noted first: a call that fails may have been carried out.
+                // Note the record before adding it, because a call that fails may still have taken effect.
                 added.add(new ZoneTexts.Text(PREFIX + asked.name(), asked.digest()));
                 zone.add(added.getLast());
             }
@@ -48,7 +48,7 @@ final class DnsAnswers implements ChallengeAnswers {
             try {
                 zone.remove(text);
             } catch (ZoneException stays) {
-                // A value that is left over answers no later challenge, and stands in the way of none.
+                // A leftover TXT record is harmless: it neither answers nor blocks a later challenge.
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }

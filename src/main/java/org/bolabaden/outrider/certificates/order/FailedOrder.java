@@ -7,17 +7,17 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * The last of some failures in a row.
+ * The last of a run of failed orders.
  *
- * @param count how many there were
- * @param retryAfter the authority wants no attempt before this; {@code at} if it said nothing
+ * @param count the number of failures in a row
+ * @param retryAfter the earliest retry that the authority allows; equal to {@code at} if it gave none
  */
 record FailedOrder(NodeName node, Instant at, int count, Instant retryAfter, String reason, String remedy) {
     static final Comparator<FailedOrder> BY_TIME = Comparator.comparing(FailedOrder::at)
             .thenComparing(FailedOrder::count)
             .thenComparing(FailedOrder::node);
 
-    // Let's Encrypt's longest limits last a week.
+    // Retry-After is capped at a week, the length of Let's Encrypt's longest limits.
     private static final Duration LONGEST_RETRY_AFTER = Duration.ofDays(7);
 
     FailedOrder {

@@ -10,8 +10,8 @@ import org.bolabaden.outrider.names.HostResolver;
 import org.bolabaden.outrider.traefik.ChallengeRouters;
 
 /**
- * Answers HTTP-01. Every node does that by itself once it has heard the claim ({@link ChallengeListener}), so all that is left is to try
- * it as the authority will: a token is fetched from each address that the name has in DNS.
+ * Answers HTTP-01. Every node does that by itself once it has heard the claim ({@link ChallengeListener}), so this
+ * class only tests it as the authority will: a token is fetched from each address that the name has in DNS.
  */
 final class HttpAnswers implements ChallengeAnswers {
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -23,10 +23,10 @@ final class HttpAnswers implements ChallengeAnswers {
     private final boolean insisting;
 
     /**
-     * For one name.
+     * Creates the answers for one name.
      *
-     * @param insisting whether the authority is asked as long as it has a chance: a dead node may stay in DNS for good, and many a
-     *     router does not let a node reach its own public address
+     * @param insisting whether to order even if the test fails, as long as the authority might succeed: a dead node may
+     *     stay in DNS forever, and many routers do not let a node reach its own public address
      */
     HttpAnswers(String name, String thumbprint, TokenFetcher fetcher, boolean insisting) {
         this.name = name;
@@ -64,7 +64,7 @@ final class HttpAnswers implements ChallengeAnswers {
     }
 
     private List<TokenFetcher.Miss> misses(List<InetAddress> addresses) throws InterruptedException {
-        // A new one each time, so that no cache in front of the nodes repeats an earlier 404.
+        // Each test uses a new token, so that no cache in front of the nodes repeats an earlier 404.
         byte[] random = new byte[TOKEN_BYTES];
         ThreadLocalRandom.current().nextBytes(random);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(random);

@@ -8,13 +8,13 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.certificates.NameSet;
 
-/** The names whose challenges of HTTP-01 this node answers now. Pure. */
+/** Lists the names whose HTTP-01 challenges this node answers now. */
 final class OpenChallenges {
     private OpenChallenges() {}
 
     /**
-     * By name, the thumbprint of the account that has claimed it. Of two claims, the one that will go on counts. It takes no notice of
-     * this node's clock, so a wrong one keeps no challenge from being answered.
+     * Maps each name to the thumbprint of the account that has claimed it. Of two claims, the one that will proceed
+     * wins. This node's clock is not used, so a wrong clock cannot block a challenge.
      */
     static SortedMap<String, String> of(OrderReport own, List<OrderReport> peers) {
         SortedMap<String, OrderReport> claimants = new TreeMap<>();

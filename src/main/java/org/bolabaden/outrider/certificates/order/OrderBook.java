@@ -17,17 +17,19 @@ import org.bolabaden.outrider.certificates.CertificateFacts;
 import org.bolabaden.outrider.certificates.NameSet;
 
 /**
- * One node's part in ordering, without any effect: time and all facts come in as arguments. Safe for use by several threads.
+ * One node's state and decisions in ordering certificates. It does no I/O: the time and all facts come in as arguments.
+ * The class is thread-safe.
  *
- * <p>A node whose turn has come {@linkplain #claim claims} the sets, waits until its peers can have heard that, and then takes the
- * {@linkplain #next next} set as long as no peer's claim goes first. It ends each with {@link #issued} or {@link #failed}.
+ * <p>A node whose turn has come {@linkplain #claim claims} the sets, waits until its peers can have heard that, and
+ * then takes the {@linkplain #next next} set as long as no peer's claim takes precedence. It ends each with
+ * {@link #issued} or {@link #failed}.
  */
 final class OrderBook {
-    // Each node may be that many orders ahead of what the others have heard.
+    // A claim is limited to a few sets, because each node may be this many orders ahead of what its peers have heard.
     private static final int MOST_CLAIMED = 5;
-    // The last order of a claim has to end before the peers' patience does.
+    // The latest start of an order within a claim, so that it ends before the peers stop waiting.
     private static final Duration LATEST_BEGIN = OrderClaim.PATIENCE.minus(AcmeAuthority.LONGEST_ORDER);
-    // Let's Encrypt allows an account 300 orders in three hours.
+    // Orders are paced, because Let's Encrypt allows an account 300 in three hours.
     private static final Duration PER_ORDER = Duration.ofSeconds(40);
     private static final int BURST = 200;
 
@@ -41,7 +43,10 @@ final class OrderBook {
     private boolean asking;
     private Instant ordersPaidAt = Instant.EPOCH;
 
-    /** Goes on from what an earlier process saved. An order that it had begun may have been issued, and counts as such. */
+    /**
+     * Continues from the state that an earlier process saved. An order that it had begun may have been issued, and
+     * counts as issued.
+     */
     OrderBook(OrderReport saved) {
         identity = saved;
         memory = new OrderMemory(saved.node(), saved.history());
@@ -51,7 +56,7 @@ final class OrderBook {
                         .forEach(set -> memory.failed(set.names(), false, OrderException.interrupted(), last.since())));
     }
 
-    /** Takes in what is known now. */
+    /** Updates the book with the current certificates, wanted names and peers' reports. */
     synchronized void see(OrderInput latest, Instant now) {
         Map<NameSet, CertificateFacts> before = input.held();
         input = latest;
@@ -73,7 +78,7 @@ final class OrderBook {
                 .isPresent();
     }
 
-    /** The authority has just told the time. */
+    /** Drops outdated history, now that the authority has just confirmed the time. */
     synchronized void confirmed(Instant now) {
         memory.forgetOld(now);
         memory.stuck().values().removeIf(failure -> failure.at().isAfter(now.plus(OrderClaim.PATIENCE)));
@@ -90,7 +95,7 @@ final class OrderBook {
                 memory.history());
     }
 
-    /** What has to outlive this process: the history, and the order that the authority is working on. */
+    /** Returns the state that must survive a restart: the history, and the order that the authority is working on. */
     synchronized OrderReport toKeep() {
         return identity.remembering(claim.filter(any -> asking), memory.history());
     }
@@ -133,7 +138,7 @@ final class OrderBook {
                 .orElse(Instant.EPOCH);
     }
 
-    /** The sets whose turn has come. */
+    /** Returns the sets that it is this node's turn to order. */
     synchronized List<WantedSet> ready(Instant now) {
         return turns(now).entrySet().stream()
                 .filter(turn -> !turn.getValue().at().isAfter(now))
@@ -142,7 +147,7 @@ final class OrderBook {
                 .toList();
     }
 
-    /** Has these ordered by this node, once, whether or not they are due. */
+    /** Marks the matching sets to be ordered once by this node, whether or not they are due. */
     synchronized List<NameSet> force(Predicate<NameSet> meant) {
         List<NameSet> sets =
                 able(needed.stream()).stream().filter(meant).sorted().toList();
@@ -154,14 +159,14 @@ final class OrderBook {
         return forced.contains(names);
     }
 
-    /** Returns true if this node claims anything now. */
+    /** Claims the sets whose turn has come, and returns whether there are any. */
     synchronized boolean claim(Instant now) {
         List<WantedSet> sets = ready(now).stream().limit(MOST_CLAIMED).toList();
         claim = Optional.of(new OrderClaim(now, false, sets)).filter(any -> !sets.isEmpty());
         return claim.isPresent();
     }
 
-    /** The claimed set to order now; empty: the claim is over. */
+    /** Returns the next claimed set to order, or empty if the claim is over. */
     synchronized Optional<WantedSet> next(Instant now) {
         OrderReport own = report();
         claim = claim.filter(held -> now.isBefore(held.since().plus(LATEST_BEGIN)))
@@ -184,17 +189,18 @@ final class OrderBook {
                         .isAfter(now);
     }
 
-    /** An order is about to be sent to the authority. */
+    /** Records that an order is about to be sent to the authority. */
     synchronized void asking(Instant now) {
         asking = true;
         ordersPaidAt = Times.greatest(ordersPaidAt, now).plus(PER_ORDER);
     }
 
     /**
-     * Notes a success.
+     * Records a successful order.
      *
      * @param before the certificate that this node had for these names
-     * @param replaces whether the authority took the new one for its successor, which is free of limits inside the window
+     * @param replaces whether the authority accepted the new certificate as its successor, which is exempt from rate
+     *     limits inside the renewal window
      */
     synchronized void issued(NameSet names, Optional<CertificateFacts> before, boolean replaces, Instant now) {
         boolean exempt = replaces
@@ -216,7 +222,7 @@ final class OrderBook {
         claim = claim.flatMap(held -> held.keeping(set -> !set.equals(names)));
     }
 
-    /** Gives up what is left of the claim. */
+    /** Releases the sets that are still claimed. */
     synchronized void release() {
         asking = false;
         claim = Optional.empty();

@@ -8,10 +8,11 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.certificates.NameSet;
 
 /**
- * A node's word that it orders some sets now. It is no lock: it ends by itself, and counts only while its node answers.
+ * A node's announcement that it is ordering some sets now. It is not a lock: it expires by itself, and counts only
+ * while its node answers.
  *
- * @param begun whether the time for objections is over
- * @param sets those that are left; the first one is at work
+ * @param begun whether the time for competing claims is over
+ * @param sets the sets that are left; the first is being ordered
  */
 record OrderClaim(Instant since, boolean begun, List<WantedSet> sets) {
     /** How long the other nodes wait for a node that orders. */
@@ -29,7 +30,7 @@ record OrderClaim(Instant since, boolean begun, List<WantedSet> sets) {
         return new OrderClaim(since, true, sets);
     }
 
-    /** Empty if no set is left. */
+    /** Returns the claim with only the matching sets, or empty if none is left. */
     Optional<OrderClaim> keeping(Predicate<NameSet> kept) {
         List<WantedSet> left =
                 sets.stream().filter(set -> kept.test(set.names())).toList();

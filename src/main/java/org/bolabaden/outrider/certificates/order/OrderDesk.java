@@ -14,7 +14,10 @@ import org.bolabaden.outrider.certificates.PeerCertificates;
 import org.bolabaden.outrider.registry.CertificateSettings;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** Keeps a node's {@link OrderBook} in step with the fleet, the disk and the peers, for one authority. Safe for use by several threads. */
+/**
+ * Keeps a node's {@link OrderBook} in step with the fleet, the disk and the peers, for one authority. The class is
+ * thread-safe.
+ */
 final class OrderDesk {
     private final CertificateSettings settings;
     private final AcmeAuthority authority;
@@ -27,7 +30,7 @@ final class OrderDesk {
     private Map<String, Optional<OrderReport>> parsed = Map.of();
     private String published = "";
 
-    /** Reads what an earlier process has left. The settings have an email. */
+    /** Reads the state that an earlier process saved. The settings must have an email address. */
     OrderDesk(
             NodeName node,
             CertificateSettings settings,
@@ -64,9 +67,9 @@ final class OrderDesk {
         return book;
     }
 
-    /** Shows the book what is known now, then saves and publishes what it says. */
+    /** Updates the order book with the current facts, then saves its state and publishes it to the peers. */
     synchronized void refresh() {
-        List<CertificateReport> told = fleet.peers().stream()
+        List<CertificateReport> peerReports = fleet.peers().stream()
                 .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)
                 .flatMap(peer -> peer.report().stream())
                 .toList();
@@ -76,11 +79,11 @@ final class OrderDesk {
                         fleet.held().stream()
                                 .map(KeyedCertificate::facts)
                                 .collect(Collectors.toMap(CertificateFacts::names, facts -> facts)),
-                        told.stream()
+                        peerReports.stream()
                                 .flatMap(report -> report.held().stream())
                                 .distinct()
                                 .toList(),
-                        reports(told),
+                        reports(peerReports),
                         watch.windows()),
                 watch.now());
         files.save(book.toKeep());
@@ -91,10 +94,10 @@ final class OrderDesk {
         }
     }
 
-    private List<OrderReport> reports(List<CertificateReport> told) {
+    private List<OrderReport> reports(List<CertificateReport> peerReports) {
         Map<String, Optional<OrderReport>> before = parsed;
         Map<String, Optional<OrderReport>> now = new LinkedHashMap<>();
-        told.stream()
+        peerReports.stream()
                 .map(CertificateReport::orders)
                 .filter(proofs::holdsFor)
                 .forEach(orders -> now.computeIfAbsent(

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.certificates.NameSet;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 
-/** Tells and counts what came of this node's orders. */
+/** Emits events and keeps counts for the results of this node's orders. */
 final class OrderEvents {
     private final EventSink events;
     private final Map<String, Long> counts = new ConcurrentHashMap<>();
@@ -29,7 +29,7 @@ final class OrderEvents {
                 .took(took));
     }
 
-    /** A failure that the authority has not counted is tried often, and is told again only when its reason changes. */
+    /** Reports a failed order. A local failure is retried often, so it is reported again only if its reason changes. */
     void failed(NameSet names, OrderException failure) {
         boolean local = failure.kind() == OrderException.Kind.LOCAL;
         counts.merge(local ? "failed" : "refused", 1L, Long::sum);
@@ -39,14 +39,14 @@ final class OrderEvents {
         }
     }
 
-    /** Says which sets still have a failure. When the last one that was told has none, that is told too. */
+    /** Takes the sets that still have a failure, and emits a recovery event when no reported failure is left. */
     void failing(Set<NameSet> sets) {
         if (told.keySet().retainAll(sets) && told.isEmpty()) {
             events.emit(Event.info("certificate_order_recovered").reason("no order that failed here is open any more"));
         }
     }
 
-    /** By result, since the start. */
+    /** Returns the number of orders since the start, by result. */
     Map<Tags, Long> counts() {
         return Stream.of("issued", "refused", "failed")
                 .collect(Collectors.toMap(

@@ -6,13 +6,15 @@ import java.time.Duration;
 final class OrderException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** How far the order came, which decides who waits and for how long. */
+    /** How far a failed order got, which decides which nodes wait and for how long. */
     enum Kind {
         /** The authority counted nothing: it was not reached, or not asked to validate. Another node may have more luck. */
         LOCAL,
         /** The authority refused, or may have counted a failed validation. The whole fleet waits. */
         REFUSED,
-        /** The authority may have issued a certificate, which no node has. It counts as refused and as issued. */
+        /**
+         * The authority may have issued a certificate that no node has. The order counts as both refused and issued.
+         */
         LOST
     }
 
@@ -51,7 +53,7 @@ final class OrderException extends Exception {
         return remedy;
     }
 
-    /** How long the authority wants to be left alone. */
+    /** Returns how long the authority has asked the fleet to wait. */
     Duration retryAfter() {
         return retryAfter;
     }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 
-/** What ordering keeps in the state directory: the key of this node's account, and its {@link OrderReport}. */
+/** The files for ordering in the state directory: the key of this node's ACME account, and its {@link OrderReport}. */
 final class OrderFiles {
     private final Path directory;
     private final Path account;
@@ -32,14 +32,17 @@ final class OrderFiles {
                 new StateFile(events, "after a restart, this node would not know its account and its failed orders");
     }
 
-    /** The key that was kept, or else a new one. A new account costs nothing but the next renewal's freedom from limits. */
+    /**
+     * Returns the saved account key, or else a new one. A new account only loses the next renewal's exemption from rate
+     * limits.
+     */
     KeyPair account() {
         try {
             return OrderKeys.read(Files.readString(account, StandardCharsets.ISO_8859_1));
         } catch (NoSuchFileException first) {
             return newAccount();
         } catch (IOException | GeneralSecurityException unusable) {
-            // Not its words, which may repeat a part of the key.
+            // The exception's message is left out, because it may quote part of the key.
             events.emit(Event.warn("state_unreadable").reason(account + " is no key; this node makes a new account"));
             return newAccount();
         }
@@ -51,7 +54,7 @@ final class OrderFiles {
         return key;
     }
 
-    /** What an earlier process knew of that authority. */
+    /** Reads the order state that an earlier process saved for the same authority. */
     OrderReport read(OrderReport empty) {
         Optional<OrderReport> kept = Optional.empty();
         try {
@@ -59,7 +62,7 @@ final class OrderFiles {
         } catch (NoSuchFileException first) {
             return empty;
         } catch (IOException unreadable) {
-            // Told below, like a file that is damaged.
+            // An unreadable file is reported below, like a damaged one.
         }
         if (kept.isEmpty()) {
             events.emit(Event.warn("state_unreadable")
@@ -70,7 +73,7 @@ final class OrderFiles {
                 .orElse(empty);
     }
 
-    /** Writes it, if it has changed. */
+    /** Saves the report if it has changed. */
     void save(OrderReport report) {
         String text = OrderReportJson.write(report);
         if (!text.equals(saved) && write(orders, text)) {

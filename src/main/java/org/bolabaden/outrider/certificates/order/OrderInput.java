@@ -12,11 +12,11 @@ import org.bolabaden.outrider.certificates.NewestValid;
 /**
  * What a node knows when it decides about orders, besides its own {@link OrderReport}.
  *
- * @param wanted by this node's registry and discovery
- * @param held by this node
- * @param heldByPeers by the peers that answer
- * @param peers what those of them tell that order too
- * @param windows by the fingerprint of the certificate
+ * @param wanted the sets that this node's registry and discovery need
+ * @param held the certificates that this node holds
+ * @param heldByPeers the certificates of the peers that answer
+ * @param peers the reports of those peers that also order
+ * @param windows the renewal windows, by the certificate's fingerprint
  */
 record OrderInput(
         List<WantedSet> wanted,
@@ -44,7 +44,10 @@ record OrderInput(
                 .toList();
     }
 
-    /** A peer that has {@code dns:} orders a wildcard for what this node could only order name by name. */
+    /**
+     * Returns whether a peer with {@code dns:} orders a wildcard that covers the name, which this node could only order
+     * singly.
+     */
     private boolean isLeftToAPeer(NameSet single) {
         String name = single.names().getFirst();
         return peers.stream()

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.shredzone.acme4j.toolbox.AcmeUtils;
 import org.shredzone.acme4j.toolbox.JoseUtils;
 
-/** The keys of accounts and of certificates, all of P-256, and their text. */
+/** Creates and encodes the keys of ACME accounts and certificates, which all use the curve P-256. */
 final class OrderKeys {
     private static final String PRIVATE = "PRIVATE KEY";
     private static final String PUBLIC = "PUBLIC KEY";
@@ -32,12 +32,15 @@ final class OrderKeys {
         }
     }
 
-    /** What stands behind the token in every answer to a challenge of that account (RFC 8555, 8.1). It is no secret. */
+    /**
+     * Returns the account's thumbprint, which follows the token in every answer to its challenges (RFC 8555, 8.1). It
+     * is not a secret.
+     */
     static String thumbprint(KeyPair account) {
         return AcmeUtils.base64UrlEncode(JoseUtils.thumbprint(account.getPublic()));
     }
 
-    /** Both halves: the JDK cannot compute the public one from the private one. */
+    /** Encodes both halves of a key pair, because the JDK cannot compute the public key from the private one. */
     static String text(KeyPair key) {
         return pem(PRIVATE, key.getPrivate().getEncoded())
                 + pem(PUBLIC, key.getPublic().getEncoded());

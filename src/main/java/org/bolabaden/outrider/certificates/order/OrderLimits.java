@@ -11,11 +11,12 @@ import org.bolabaden.outrider.certificates.CertificateFacts;
 import org.bolabaden.outrider.certificates.NameSet;
 
 /**
- * How long the whole fleet has to wait with an order, so that it meets no limit of the authority. Pure.
+ * How long the whole fleet has to wait with an order, so that it hits no rate limit of the authority.
  *
  * <table>
- *   <caption>Let's Encrypt's limits, and what the fleet keeps to</caption>
- *   <tr><td>5 certificates for a set, then one in 34 hours<td>4, which leaves one for a node that was cut off, or for an emergency
+ *   <caption>Let's Encrypt's limits, and the fleet's own stricter ones</caption>
+ *   <tr><td>5 certificates for a set, then one in 34 hours<td>4, which leaves one for a node that was cut off, or for
+ *   an emergency
  *   <tr><td>50 new certificates a week for a domain<td>40; and 100 for all domains, at any authority
  *   <tr><td>5 failed validations an hour for a name<td>1, 10, 100 minutes between attempts, then a day
  * </table>
@@ -29,7 +30,8 @@ final class OrderLimits {
     private static final Duration DAY = Duration.ofDays(1);
     private static final List<Duration> BACKOFF =
             List.of(Duration.ofMinutes(1), Duration.ofMinutes(10), Duration.ofMinutes(100));
-    // The authority forgives one failed validation in 12 minutes.
+    // The pause between forced orders after repeated failures. The authority forgives one failed validation every 12
+    // minutes.
     private static final Duration FORCED_BACKOFF = Duration.ofMinutes(15);
     private static final OrderTurn FREE = new OrderTurn(Instant.EPOCH, "");
 
@@ -40,10 +42,11 @@ final class OrderLimits {
     }
 
     /**
-     * The earliest instant that all limits allow.
+     * Returns the earliest time for an order that all limits allow.
      *
      * @param held the certificate that would be renewed
-     * @param forced by an operator, who need not wait for what only guards against a fault of ours
+     * @param forced whether an operator forced the order, which skips the limits that only guard against a bug in
+     *     Outrider
      */
     static OrderTurn earliest(NameSet names, OrderReport own, Optional<CertificateFacts> held, boolean forced) {
         SetHistory history = own.historyOf(names);
@@ -70,14 +73,20 @@ final class OrderLimits {
                 .orLater(new OrderTurn(failure.retryAfter(), "the authority has asked the fleet to wait"));
     }
 
-    /** A day, but less in the days around the end of a certificate: a site is about to go down, or has just gone down. */
+    /**
+     * Returns the backoff after many failures: a day, but less around a certificate's expiry, when a site is about to
+     * go down or just has.
+     */
     private static Duration longBackoff(Instant failed, Optional<CertificateFacts> held) {
         return held.map(one -> Duration.between(failed, one.notAfter()).abs().dividedBy(4))
                 .map(part -> Times.greatest(BACKOFF.getLast(), Times.least(part, DAY)))
                 .orElse(DAY);
     }
 
-    /** One success a day, whatever a clock or a window says; sooner only if the certificate here would not last. */
+    /**
+     * Allows one certificate a day for a set, whatever a clock or a renewal window says. It allows one sooner only if
+     * the held certificate would not last.
+     */
     private static Optional<OrderTurn> spacing(SetHistory history, CertificateFacts held) {
         return history.lastIssued()
                 .map(last -> last.plus(
@@ -85,7 +94,10 @@ final class OrderLimits {
                 .map(at -> new OrderTurn(at, "a certificate was issued less than a day ago"));
     }
 
-    /** The last certificate that the authority allows is spent by force, or when the one that is held is about to end. */
+    /**
+     * Keeps the last certificate that the authority allows in reserve, for a forced order or a certificate that is
+     * about to expire.
+     */
     private static OrderTurn perSet(SetHistory history, Optional<CertificateFacts> held, boolean forced) {
         Instant sparing = bucket(history.counted(), PER_SET - 1);
         Instant urgent =
@@ -96,8 +108,9 @@ final class OrderLimits {
     }
 
     /**
-     * The authority's own reckoning: each certificate takes one from a bucket, and one drips into it every 34 hours. What the history has
-     * forgotten cannot add up, since no more are taken within the time that it covers than drip in.
+     * Follows the authority's token bucket: each certificate takes a token, and one is added every 34 hours. Orders
+     * older than the history cannot accumulate, because no more are allowed within the history's span than the bucket
+     * gains.
      */
     private static Instant bucket(List<Instant> counted, int capacity) {
         Instant full = Instant.EPOCH;
@@ -122,7 +135,8 @@ final class OrderLimits {
                         whose + " has had " + most + " new certificates in a week; a wildcard by dns: needs only one"));
     }
 
-    // Without the list of public suffixes, all of co.uk is one domain. That errs on the safe side.
+    // Returns the last two labels. Without the public suffix list, all of co.uk counts as one domain, which errs on the
+    // safe side.
     private static String domain(NameSet set) {
         String name = set.names().getFirst();
         return name.substring(name.lastIndexOf('.', name.lastIndexOf('.') - 1) + 1);

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.certificates.CertificateOrderer;
 import org.bolabaden.outrider.certificates.NameSet;
 
-/** The orders as an operator sees them. Pure. */
+/** Lists the state of the orders for the operator. */
 final class OrderList {
     private OrderList() {}
 

@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.bolabaden.outrider.certificates.NameSet;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** What a node remembers of orders: the fleet's history, and its own failures. No effects; not thread-safe. */
+/** A node's memory of orders: the fleet's history, and its own failures. It does no I/O and is not thread-safe. */
 final class OrderMemory {
     private static final Duration CLOCK_SLACK = Duration.ofHours(1);
-    // Bounds what a peer can make this node keep and tell.
+    // This limits how much history a peer can make this node keep and pass on.
     private static final int MOST_SETS = 1_000;
 
     private final NodeName node;
@@ -41,7 +41,10 @@ final class OrderMemory {
         });
     }
 
-    /** Drops what is old. Only for a time that the authority has just confirmed: a wrong clock would drop all. */
+    /**
+     * Drops old history. Call it only with a time that the authority has just confirmed, because a wrong clock would
+     * drop everything.
+     */
     void forgetOld(Instant now) {
         history.replaceAll((names, known) -> recent(known, now));
         history.values().removeIf(SetHistory.EMPTY::equals);
@@ -52,13 +55,13 @@ final class OrderMemory {
     }
 
     /**
-     * Notes a success.
+     * Records a successful order.
      *
      * @param first whether the fleet had no certificate for these names
      * @param exempt whether the authority counts it against no limit
      */
     void issued(NameSet names, boolean first, boolean exempt, Instant now) {
-        // A success ends a refusal only if it is later, which a clock of whole seconds may not show.
+        // A success cancels a refusal only if it is later, so it is dated at least one second after it.
         Instant at = refusal(names)
                 .map(failure -> Times.greatest(now, failure.at().plusSeconds(1)))
                 .orElse(now);

@@ -9,18 +9,19 @@ import org.bolabaden.outrider.certificates.CertificateOrigin;
 import org.bolabaden.outrider.certificates.NameSet;
 
 /**
- * Says when it is this node's turn to order a set that is due. Pure.
+ * Decides when it is this node's turn to order a certificate that is due.
  *
- * <p>The node that ordered the present certificate goes first, since only its account renews free of the authority's limits. The others
- * follow by a hash of names and node, each a step later. A node that is down, cannot meet the challenge or has just failed holds no place.
- * So the first node that can order does it at once, and a node that should and does not delays the fleet by one step.
+ * <p>The node that ordered the present certificate goes first, since only its account renews free of the authority's
+ * limits. The others follow by a hash of names and node, each a step later. A node that is down, cannot meet the
+ * challenge or has just failed has no place in the queue. So the first node that can order does it at once, and a node
+ * that misses its turn delays the fleet by one step.
  */
 final class OrderQueue {
     private static final Duration STEP_IF_MISSING = Duration.ofMinutes(2);
     private static final Duration STEP_IF_DUE = Duration.ofHours(1);
     private static final Duration FIRST_RETRY = Duration.ofSeconds(10);
     private static final Duration LAST_RETRY = Duration.ofMinutes(10);
-    // Twenty nodes have had their turns before the certificate ends.
+    // The step is short enough that twenty nodes have their turns before the certificate expires.
     private static final int STEPS = 20;
 
     private final NameSet names;
@@ -35,7 +36,7 @@ final class OrderQueue {
         this.now = now;
     }
 
-    /** The turn for a set that this node has found due since that instant. */
+    /** Returns this node's turn for a set that it has seen as due since the given time. */
     OrderTurn turn(Instant noticed) {
         OrderTurn from = new OrderTurn(noticed, "it is due")
                 .orLater(new OrderTurn(own.historyOf(names).lastIssued().orElse(noticed), "it is due"))
@@ -52,13 +53,13 @@ final class OrderQueue {
         return afterRivals(ownRetry().map(mine::orLater).orElse(mine));
     }
 
-    /** The turn for a set whose renewal an operator has asked of this node. */
+    /** Returns this node's turn for a set whose renewal an operator has forced here. */
     OrderTurn forcedTurn() {
         return afterRivals(new OrderTurn(now, "its renewal was asked for")
                 .orLater(OrderLimits.earliest(names, own, input.heldFor(names), true)));
     }
 
-    /** Returns true if a peer's claim goes before this node's: it has begun, or has the better place. */
+    /** Returns true if a peer's claim takes precedence over this node's: it has begun, or has the better place. */
     boolean mustYield() {
         return input.peers().stream()
                 .anyMatch(peer -> peer.claimOf(names, now)

@@ -11,14 +11,16 @@ import org.bolabaden.outrider.files.Sha256;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What a node tells its peers of its orders, and keeps on its disk. All instants are by the authority's clock.
+ * A node's report on its orders, which it sends to its peers and saves on disk. All instants are by the authority's
+ * clock.
  *
- * @param node what the node calls itself
- * @param authority the directory that the history is about
- * @param thumbprint of the node's account, with which every node can answer that account's challenges of HTTP-01
+ * @param node the node's own name
+ * @param authority the ACME directory that the history refers to
+ * @param thumbprint the thumbprint of the node's account, with which every node can answer that account's challenges of
+ *     HTTP-01
  * @param able the sets that the node wants and has a way to prove
  * @param stuck the sets whose last attempts failed at this node before the authority counted anything
- * @param history the fleet's, so that it outlives the node that made it
+ * @param history the whole fleet's history, so that it outlives the node that ordered
  */
 record OrderReport(
         NodeName node,
@@ -38,7 +40,7 @@ record OrderReport(
         return new OrderReport(node, authority, thumbprint, Set.of(), Optional.empty(), Map.of(), Map.of());
     }
 
-    /** This node's, with nothing in it but what outlives a process. */
+    /** Returns this node's report with only the parts that must survive a restart. */
     OrderReport remembering(Optional<OrderClaim> atWork, Map<NameSet, SetHistory> known) {
         return new OrderReport(node, authority, thumbprint, Set.of(), atWork, Map.of(), known);
     }

@@ -18,16 +18,20 @@ import org.bolabaden.outrider.certificates.NameSet;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** An {@link OrderReport} as peers and the disk have it. Instants are seconds since 1970; a set is its names with commas between them. */
+/**
+ * Encodes an {@link OrderReport} for peers and for the disk. Instants are seconds since 1970; a set is its names with
+ * commas between them.
+ */
 final class OrderReportJson {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern THUMBPRINT = Pattern.compile("[A-Za-z0-9_-]{43}");
     private static final int LONGEST_TEXT = 500;
     private static final int MOST_CLAIMED = 100;
     private static final long LAST_SECOND = 100_000_000_000L;
-    // A report has to stay small. For a set that is left out, the peers do not wait for this node.
+    // The limit keeps a report small. Peers do not wait for this node to order a set that is left out.
     private static final int MOST_SETS = 300;
-    // With their texts, more failures would not fit into a report. Each keeps its count and its times.
+    // Only this many failures include their texts, or the report would be too large. The others keep their count and
+    // times.
     private static final int MOST_TEXTS = 50;
 
     private OrderReportJson() {}
@@ -80,7 +84,7 @@ final class OrderReportJson {
         }
     }
 
-    /** Empty if the text is no such report: its node orders nothing, or it is damaged. */
+    /** Parses a report. Returns empty if the node orders nothing or the text is damaged. */
     static Optional<OrderReport> read(String text) {
         try {
             JsonNode all = JSON.readTree(text);

@@ -12,15 +12,21 @@ import org.bolabaden.outrider.certificates.NameSet;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
 
-/** Does what takes time: asks the authority, claims sets whose turn has come, and orders them. For one thread, which it blocks. */
+/**
+ * Does the slow work of ordering: asks the authority, claims the sets whose turn has come, and orders them. It blocks
+ * the single thread that uses it.
+ */
 final class OrderRounds {
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
     private static final Duration SECOND = Duration.ofSeconds(1);
-    // After about a minute, a name that does not answer everywhere is left to the authority's judgement.
+    // After this many failed tests, about a minute, a name that does not answer on every address is left to the
+    // authority to judge.
     private static final int FAILURES_BEFORE_INSISTING = 2;
-    // Nodes that start together take each other for down at first.
+    // At the start, wait this many peer intervals for peers that seem down: nodes that start together take each other
+    // for down at first.
     private static final int INTERVALS_FOR_LATE_PEERS = 5;
-    // Discovery has told its names by then, and a peer that is still unknown will stay so.
+    // At the start, wait this many peer intervals for unknown peers. By then discovery has reported its names, and a
+    // peer that is still unknown will stay so.
     private static final int INTERVALS_FOR_UNKNOWN_PEERS = 30;
 
     private final FleetCertificates fleet;
@@ -63,7 +69,10 @@ final class OrderRounds {
         return desk.book().ready(desk.watch().now());
     }
 
-    /** Returns false if the authority does not answer, which fails the orders that are due. */
+    /**
+     * Fetches the authority's time. Returns false if the authority does not answer, which fails the orders that are
+     * due.
+     */
     private boolean confirmTime(OrderDesk desk) {
         try {
             desk.watch().askTime();
@@ -79,9 +88,10 @@ final class OrderRounds {
 
     private void orderClaimed(OrderDesk desk, NodeSettings settings) throws InterruptedException {
         try {
-            tell(desk);
+            publishClaims(desk);
             if (!fleet.peers().isEmpty()) {
-                // Long enough for this claim to reach each peer, and for a claim made before that to come back.
+                // Wait long enough for this claim to reach each peer, and for any earlier claim of a peer to arrive
+                // here.
                 Thread.sleep(settings.peers().interval().multipliedBy(2).plusMillis(500));
             }
             desk.refresh();
@@ -97,11 +107,11 @@ final class OrderRounds {
 
     private Optional<WantedSet> next(OrderDesk desk) {
         Optional<WantedSet> set = desk.book().next(desk.watch().now());
-        tell(desk);
+        publishClaims(desk);
         return set;
     }
 
-    private void tell(OrderDesk desk) {
+    private void publishClaims(OrderDesk desk) {
         desk.refresh();
         claimsChanged.run();
     }
@@ -144,7 +154,10 @@ final class OrderRounds {
         return desk.book().isForced(names) || (last != null && last.count() >= FAILURES_BEFORE_INSISTING);
     }
 
-    /** The authority lets only the account that ordered a certificate replace it. */
+    /**
+     * Returns the id of the certificate to replace. The authority lets only the account that ordered a certificate
+     * replace it.
+     */
     private static Optional<String> replaced(Optional<KeyedCertificate> before, NodeName self) {
         return before.filter(held -> held.facts().origin().equals(CertificateOrigin.orderedBy(self)))
                 .flatMap(held -> RenewalId.of(held.chain().getFirst()));

@@ -26,10 +26,10 @@ import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.Stage;
 
 /**
- * Orders the fleet's certificates while watcher.yaml has {@code certificates.email}; without it nothing here works.
+ * Orders the fleet's certificates while watcher.yaml has {@code certificates.email}; without it the stage is idle.
  *
- * <p>It has two threads. One orders, which may take minutes. The other follows the peers meanwhile, so that this node answers their
- * challenges and tells them what it wants.
+ * <p>It has two threads. One orders, which may take minutes. The other follows the peers meanwhile, so that this node
+ * answers their challenges and tells them what it wants.
  */
 public final class OrderStage implements Stage, CertificateOrderer {
     private static final Duration AT_REST = Duration.ofMinutes(1);
@@ -48,21 +48,21 @@ public final class OrderStage implements Stage, CertificateOrderer {
     private volatile Optional<Configuration> running = Optional.empty();
     private volatile Optional<OrderDesk> desk = Optional.empty();
     private volatile boolean working;
-    // Of the thread that orders.
+    // Only the ordering thread uses this field.
     private Optional<OrderRounds> rounds = Optional.empty();
 
     /**
-     * Orders nothing yet.
+     * Creates the stage without ordering anything.
      *
-     * @param offers what this node's Traefik has
-     * @param visitors the loop on which the public is answered
+     * @param offers the routes of this node's Traefik
+     * @param publicVertx the Vert.x instance that answers requests from the public
      */
     public OrderStage(
             FleetCertificates fleet,
             AccountProofs proofs,
             Supplier<Optional<NodeOffers>> offers,
             Path stateDirectory,
-            Vertx visitors,
+            Vertx publicVertx,
             EventSink events,
             AuthorityClock clock) {
         this(
@@ -70,10 +70,10 @@ public final class OrderStage implements Stage, CertificateOrderer {
                 proofs,
                 offers,
                 stateDirectory,
-                visitors,
+                publicVertx,
                 events,
                 clock,
-                () -> ChallengeWays.ofTheMachine(visitors));
+                () -> ChallengeWays.ofTheMachine(publicVertx));
     }
 
     OrderStage(
@@ -81,7 +81,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
             AccountProofs proofs,
             Supplier<Optional<NodeOffers>> offers,
             Path stateDirectory,
-            Vertx visitors,
+            Vertx publicVertx,
             EventSink events,
             AuthorityClock clock,
             Supplier<ChallengeWays> ways) {
@@ -92,7 +92,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
         this.ways = ways;
         this.files = new OrderFiles(stateDirectory, events);
         this.outcomes = new OrderEvents(events);
-        this.door = new ChallengeDoor(visitors, events);
+        this.door = new ChallengeDoor(publicVertx, events);
         Consumer<Throwable> fault =
                 bug -> events.emit(Event.error("certificate_order_fault").reason(bug.toString()));
         this.orderer = new Worker("certificate-orders", LONGEST_ROUND, AT_REST, Duration.ZERO, this::order, fault);
@@ -123,7 +123,10 @@ public final class OrderStage implements Stage, CertificateOrderer {
         }
     }
 
-    /** The only thread that replaces the desk, so that no order outlives its own. */
+    /**
+     * One turn of the ordering thread. Only this thread replaces the desk, so that no order outlives the desk that it
+     * belongs to.
+     */
     private Duration order() throws InterruptedException {
         Configuration now = running.orElseThrow();
         Optional<CertificateSettings> settings = settings(now);

@@ -5,10 +5,10 @@ import java.time.Instant;
 /**
  * When this node may order a set.
  *
- * @param state why not earlier, for an operator; empty: the certificate is not due
+ * @param state why not earlier, for an operator; "" if the certificate is not due
  */
 record OrderTurn(Instant at, String state) {
-    /** The later one; of two at the same instant, this one. */
+    /** Returns the later of the two turns, or this one if they are at the same time. */
     OrderTurn orLater(OrderTurn other) {
         return other.at.isAfter(at) ? other : this;
     }

@@ -5,20 +5,24 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 
-/** What an authority calls a certificate when it is asked about its renewal (RFC 9773, 4.1). Without Bouncy Castle, as {@link SigningRequest}. */
+/**
+ * The id by which an authority is asked about a certificate's renewal (RFC 9773, 4.1). Like {@link SigningRequest}, it
+ * avoids Bouncy Castle.
+ */
 final class RenewalId {
     private static final String AUTHORITY_KEY_IDENTIFIER = "2.5.29.35";
     private static final byte KEY_IDENTIFIER = (byte) 0x80;
 
     private RenewalId() {}
 
-    /** Empty if the certificate does not name its issuer's key. */
+    /** Returns the certificate's renewal id, or empty if the certificate does not name its issuer's key. */
     static Optional<String> of(X509Certificate certificate) {
         byte[] extension = certificate.getExtensionValue(AUTHORITY_KEY_IDENTIFIER);
         if (extension == null) {
             return Optional.empty();
         }
-        // An octet string around a sequence, whose first element is the identifier if there is one.
+        // The extension is an octet string around a sequence, whose first element is the key identifier if there is
+        // one.
         int first = contentOf(extension, contentOf(extension, 0));
         if (first + 1 >= extension.length || extension[first] != KEY_IDENTIFIER || extension[first + 1] < 0) {
             return Optional.empty();

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.certificates.CertificateFacts;
 import org.bolabaden.outrider.certificates.CertificateOrigin;
 
-/** Says when a certificate is due. Pure, and alike on every node. */
+/** Computes when a certificate is due for renewal, in the same way on every node. */
 final class RenewalTime {
     private static final Duration SHORT_LIFE = Duration.ofDays(10);
     private static final Duration LAST_DAYS = Duration.ofDays(7);
@@ -16,8 +16,9 @@ final class RenewalTime {
     private RenewalTime() {}
 
     /**
-     * In the authority's window; without one, at two thirds of the certificate's life, or at half of a short life. The fingerprint picks a
-     * place in the first half of the window, which leaves the second half to the nodes whose turn comes later.
+     * Returns the renewal time, which lies in the authority's window. Without a window it is at two thirds of the
+     * certificate's life, or at half of a short life. The fingerprint picks a place in the first half of the window,
+     * which leaves the second half to the nodes whose turn comes later.
      */
     static Instant of(CertificateFacts certificate, Optional<RenewalWindow> window) {
         if (certificate.origin().way() == CertificateOrigin.Way.IMPORTED) {
@@ -33,7 +34,10 @@ final class RenewalTime {
         return Times.least(due, lastCall(certificate));
     }
 
-    /** From then on, a certificate that is not renewed here no longer spares the fleet an order for its names. */
+    /**
+     * Returns the time from which a certificate that the fleet does not renew, such as an imported one, no longer
+     * prevents an order for its names.
+     */
     static Instant lastCall(CertificateFacts certificate) {
         return certificate.notAfter().minus(Times.least(life(certificate).dividedBy(6), LAST_DAYS));
     }

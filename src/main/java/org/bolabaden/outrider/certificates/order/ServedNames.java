@@ -15,14 +15,14 @@ import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
 
-/** The host names for which this node's edge needs a certificate. Pure. */
+/** Lists the host names for which this node's proxy needs a certificate. */
 final class ServedNames {
     private ServedNames() {}
 
     /**
-     * Names and wildcards, from the registry, from discovery and from {@code dns:}.
+     * Returns the names and wildcards from the registry, from discovery and from {@code dns:}.
      *
-     * @param own what this node's Traefik has; empty without discovery
+     * @param own the routes of this node's Traefik; empty without discovery
      */
     static Set<String> of(Configuration running, Optional<NodeOffers> own) {
         Registry registry = running.registry();
@@ -46,12 +46,12 @@ final class ServedNames {
                 .map(route -> route.legs().stream()
                         .filter(leg -> leg.scheme() == EdgeScheme.HTTPS)
                         .map(leg -> route.host()))
-                // A star that stands for a part of the first label is covered by one that stands for all of it.
+                // A star for part of the first label is widened to the whole label, which covers it.
                 .orElseGet(
                         () -> service.hosts().stream().map(host -> host.text().replaceFirst("^[^.]*\\*[^.]*", "*")));
     }
 
-    /** Peers ask for this node's own backends by {@code https://SERVICE.NODE}. */
+    /** Returns the names by which peers reach this node's own backends, such as {@code https://SERVICE.NODE}. */
     private static Stream<String> edgesOfThisNode(Configuration running) {
         NodeName self = running.registry().nameOf(running.settings().node());
         return running.registry().services().values().stream()

@@ -9,12 +9,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What the authority has done for one set of names, as far as a node has heard. Merging is a union, so all nodes come to the same history
- * in whatever order they hear each other.
+ * What the authority has done for one set of names, as far as a node has heard. Merging is a union, so all nodes reach
+ * the same history in whatever order they hear each other.
  *
  * @param lastIssued when the last certificate was issued, or may have been
- * @param counted when those were issued that count against the authority's limits; ascending
- * @param first when one was issued that renewed none
+ * @param counted the issue times that count against the authority's limits, in ascending order
+ * @param first when a certificate was issued that was not a renewal
  * @param refusal the last failure that the authority may have counted, unless a certificate was issued later
  */
 record SetHistory(
@@ -49,7 +49,7 @@ record SetHistory(
         return Stream.concat(one.stream(), other.stream()).max(Comparator.naturalOrder());
     }
 
-    /** Without what happened before or after these instants. */
+    /** Returns only the part of the history that lies between the two instants. */
     SetHistory between(Instant from, Instant to) {
         Predicate<Instant> within = at -> !at.isBefore(from) && !at.isAfter(to);
         return new SetHistory(

@@ -23,7 +23,7 @@ final class SigningRequest {
     private static final int DNS_NAME = 0x82;
     private static final String VERSION_1 = "020100";
     private static final String EXTENSION_REQUEST = "06092a864886f70d01090e";
-    // RFC 5280, 4.2.1.6: beside an empty subject, the names are critical.
+    // RFC 5280, 4.2.1.6: with an empty subject, the subjectAltName extension must be critical.
     private static final String CRITICAL_ALTERNATIVE_NAMES = "0603551d11" + "0101ff";
     private static final String ECDSA_WITH_SHA256 = "300a06082a8648ce3d040302";
 

@@ -19,9 +19,10 @@ import org.bolabaden.outrider.names.HostResolver;
 import org.bolabaden.outrider.traefik.ChallengeRouters;
 
 /**
- * Fetches a token of HTTP-01 as an authority does: at port 80, and after a redirect by HTTPS, whatever certificate is shown there.
+ * Fetches an HTTP-01 token as an authority does: on port 80, and after a redirect by HTTPS without verifying the
+ * certificate.
  *
- * @param lookup public DNS, as far as this node sees it
+ * @param lookup public DNS, as this node sees it
  * @param patience how long the nodes may take to hear of an order, and their proxies to follow
  */
 record TokenFetcher(HttpCaller web, HostResolver.Lookup lookup, int port, Duration patience) {
@@ -31,9 +32,9 @@ record TokenFetcher(HttpCaller web, HostResolver.Lookup lookup, int port, Durati
     private static final int HTTPS = 443;
 
     /**
-     * An address that did not show the answer.
+     * An address that did not return the expected token.
      *
-     * @param answered whether anything answered there
+     * @param answered whether any response came from it
      */
     record Miss(InetAddress address, boolean answered, String what) {}
 
@@ -49,7 +50,7 @@ record TokenFetcher(HttpCaller web, HostResolver.Lookup lookup, int port, Durati
         return lookup.of(name);
     }
 
-    /** Asks all addresses at once. */
+    /** Fetches the token from all addresses at once, and returns those that failed. */
     List<Miss> misses(String name, List<InetAddress> addresses, String token, String expected)
             throws InterruptedException {
         Map<InetAddress, Future<HttpCaller.Answer>> asked = new LinkedHashMap<>();

@@ -12,22 +12,24 @@ import org.bolabaden.outrider.registry.DnsSettings;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Says which certificates cover the served names. Pure.
+ * Decides which certificates are needed to cover the served names.
  *
- * <p>In the zone of {@code dns:}, the domain and its wildcard are one certificate, and each deeper level, such as {@code *.NODE}, is a
- * wildcard apart. Every other name has a certificate of its own, so that one name that fails holds up no other.
+ * <p>In the zone of {@code dns:}, the domain and its wildcard are one certificate, and each deeper level, such as
+ * {@code *.NODE}, is a separate wildcard. Every other name has a certificate of its own, so that one name that fails
+ * holds up no other.
  */
 final class WantedSets {
-    // No public authority signs these (RFC 6761, RFC 6762, RFC 8375, and what home routers hand out).
+    // No public authority signs names under these domains (RFC 6761, RFC 6762, RFC 8375, and those that home routers
+    // use).
     private static final Pattern PRIVATE =
             Pattern.compile(".*\\.(local|localhost|localdomain|internal|lan|home|corp|arpa|test|example|invalid)");
 
     private WantedSets() {}
 
     /**
-     * The sets, in the order of their names.
+     * Returns the wanted sets, sorted by their names.
      *
-     * @param publicOnly whether the authority signs public names alone
+     * @param publicOnly whether the authority signs only public names
      */
     static List<WantedSet> of(Collection<String> served, NodeName node, Optional<DnsSettings> dns, boolean publicOnly) {
         List<String> domains = dns.map(WantedSets::domains).orElse(List.of());
@@ -46,7 +48,10 @@ final class WantedSets {
                 .toList();
     }
 
-    /** The zone; where Cloudflare's is known by its id alone, the names that are certain to be in it. */
+    /**
+     * Returns the zone's domain. If a Cloudflare zone is known only by its id, returns the names that are certain to be
+     * in it.
+     */
     private static List<String> domains(DnsSettings dns) {
         Optional<String> zone =
                 switch (dns.provider()) {

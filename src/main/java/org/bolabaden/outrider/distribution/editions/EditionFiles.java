@@ -9,7 +9,7 @@ import org.bolabaden.outrider.registry.Edition;
 import org.bolabaden.outrider.registry.load.LoadedRegistry;
 
 /**
- * An edition with its files and its descent. Immutable and pure.
+ * An edition of the registry with its files and its ancestry. The record is immutable.
  *
  * @param ancestors the editions that it was made from, the latest first
  * @param source the name of the first file
@@ -24,12 +24,12 @@ record EditionFiles(Edition edition, List<Edition> ancestors, String source, Sor
         contents = Collections.unmodifiableSortedMap(new TreeMap<>(contents));
     }
 
-    /** The files that a node has before it knows of any edition. */
+    /** Returns the first edition, made from the files that a node has before it knows of any edition. */
     static EditionFiles found(LoadedRegistry loaded) {
         return new EditionFiles(edition(1, loaded), List.of(), loaded.source(), loaded.contents());
     }
 
-    /** The edition that an edit makes of this one. */
+    /** Returns the edition that results from editing this one. */
     EditionFiles editedTo(LoadedRegistry loaded) {
         return new EditionFiles(
                 edition(edition.generation() + 1, loaded),
@@ -40,7 +40,10 @@ record EditionFiles(Edition edition, List<Edition> ancestors, String source, Sor
                 loaded.contents());
     }
 
-    /** Whether its authors knew that edition, so that replacing that one loses nothing. A registry without services has nothing to lose. */
+    /**
+     * Returns whether this edition was made from the other, so that replacing the other loses no edit. A first edition
+     * without services has nothing to lose.
+     */
     boolean descendsFrom(Edition other) {
         return ancestors.contains(other) || (other.generation() == 1 && other.services() == 0);
     }
@@ -52,7 +55,7 @@ record EditionFiles(Edition edition, List<Edition> ancestors, String source, Sor
                 loaded.registry().version());
     }
 
-    /** Leaves out the contents, which may have password hashes. */
+    /** Omits the files' contents, which may have password hashes. */
     @Override
     public String toString() {
         return edition + " of " + contents.keySet();

@@ -5,15 +5,15 @@ import java.util.Map;
 import org.bolabaden.outrider.registry.Edition;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** The other nodes, as far as the registry travels between them. */
+/** The other nodes, as sources of editions of the registry. */
 public interface EditionPeers {
-    /** The edition of each peer that answers this node. Quick. */
+    /** Returns the edition of each peer that answers this node. It does not block. */
     Map<NodeName, Edition> editions();
 
     /**
-     * Returns the text of the edition that the peer holds now. Blocks.
+     * Fetches the text of the peer's current edition. This call blocks.
      *
-     * @throws IOException if it does not hand it out, with the reason
+     * @throws IOException with the reason, if the peer does not supply it
      */
     String fetchEdition(NodeName peer) throws IOException, InterruptedException;
 }

@@ -18,17 +18,17 @@ import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 
 /**
- * Says why a peer's edition may not be written here. It must load by this node's settings, {@code registry_may} included, and it may
- * replace no file that is not the registry's.
+ * Decides whether a peer's edition may be written on this node. It must load under this node's settings, including
+ * {@code registry_may}, and may replace no file that is not part of the registry.
  *
- * @param scratch a directory of this node's state, in which the edition is loaded on trial
+ * @param scratch a directory in this node's state, where the edition is loaded as a trial
  */
 record EditionRefusal(ConfigurationDirectory files, NodeSettings settings, Path scratch) {
     private static final Set<String> OWN_SETTINGS = Set.of("watcher.yaml", "distribution.yaml");
     private static final int MOST_FILES = 2_000;
     private static final int LONGEST_NAME = 200;
 
-    /** The reason with its remedy; empty: it may replace {@code held}. */
+    /** Returns why the offered edition is refused, with the remedy, or empty if it may replace {@code held}. */
     Optional<String> of(EditionFiles offered, EditionFiles held) throws IOException {
         if (!offered.source().equals(held.source()) || !offered.contents().containsKey(offered.source())) {
             return Optional.of(
@@ -86,7 +86,10 @@ record EditionRefusal(ConfigurationDirectory files, NodeSettings settings, Path 
         }
     }
 
-    /** A proxy reads all files of such a directory, and Outrider's state is its own. */
+    /**
+     * Returns whether the file is in an output directory, all of whose files a proxy reads, or in Outrider's state
+     * directory.
+     */
     private boolean isBesideOutput(Path file) {
         return Stream.concat(
                         settings.templates().stream()

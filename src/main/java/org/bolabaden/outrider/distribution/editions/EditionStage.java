@@ -23,7 +23,10 @@ import org.bolabaden.outrider.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.registry.running.RegistryStage;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 
-/** Makes an edition of each edit that runs here, and takes the peers' greater editions. Its thread starts with {@code method: peers}. */
+/**
+ * Makes an edition of each edit that takes effect on this node, and takes over greater editions from peers. Its thread
+ * starts once {@code method: peers} is set.
+ */
 public final class EditionStage implements Stage {
     private static final Duration PACE = Duration.ofMillis(500);
     private static final Duration AFTER_FAULT = Duration.ofSeconds(5);
@@ -41,11 +44,11 @@ public final class EditionStage implements Stage {
     private boolean working;
 
     /**
-     * Asks no peer yet.
+     * Creates the stage without contacting any peer.
      *
-     * @param wanted whether distribution.yaml has {@code method: peers} now
-     * @param reload runs its argument while nothing else reads the registry, and then reads it; the result of the argument says whether the
-     *     files may take most services away
+     * @param wanted whether distribution.yaml currently has {@code method: peers}
+     * @param reload runs its argument while nothing else reads the registry, and then reloads; the argument returns
+     *     whether the files may remove most services
      */
     public EditionStage(
             ConfigurationDirectory files,
@@ -75,7 +78,7 @@ public final class EditionStage implements Stage {
         reconsider();
     }
 
-    /** distribution.yaml may have changed. */
+    /** Starts or wakes the thread after distribution.yaml may have changed. */
     public synchronized void reconsider() {
         if (!working && wanted.getAsBoolean()) {
             working = true;
@@ -84,12 +87,12 @@ public final class EditionStage implements Stage {
         worker.wake();
     }
 
-    /** The edition that this node offers; empty: the registry does not travel between peers. */
+    /** Returns the edition that this node offers, or empty if the registry is not distributed between peers. */
     public Optional<Edition> edition() {
         return replica.edition().filter(any -> wanted.getAsBoolean());
     }
 
-    /** The text of that edition, for a peer. Blocks. */
+    /** Returns the text of this node's edition, for a peer. This call blocks. */
     public String textForPeer() throws IOException {
         return replica.text();
     }
@@ -114,7 +117,10 @@ public final class EditionStage implements Stage {
         }
     }
 
-    /** Only what runs here is passed on: no registry with a mistake, none that is held, and none that an operator has rolled back from. */
+    /**
+     * Makes an edition only of a registry that is in force, never of one that has a mistake, is held, or was rolled
+     * back from.
+     */
     private void noteEdit() throws IOException {
         Configuration running = registry.running();
         String version = running.registry().version();

@@ -15,9 +15,9 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.bolabaden.outrider.registry.Edition;
 
-/** {@link EditionFiles} as one text, for the disk and for peers: JSON, packed by gzip, in base64. */
+/** Encodes {@link EditionFiles} as one text for the disk and for peers: JSON, compressed by gzip, in base64. */
 final class EditionText {
-    // A peer's answer may have 4 MiB, and the seal adds a third.
+    // The text must fit into a peer's response of 4 MiB, after sealing has added a third.
     private static final int LONGEST = 3_000_000;
     private static final int LARGEST_UNPACKED = 16 * 1024 * 1024;
     private static final String TOO_LARGE =
@@ -27,9 +27,9 @@ final class EditionText {
     private EditionText() {}
 
     /**
-     * Writes it.
+     * Encodes an edition.
      *
-     * @throws IOException if no peer would take so much
+     * @throws IOException if it is too large for a peer to accept
      */
     static String write(EditionFiles files) throws IOException {
         ObjectNode root = JSON.createObjectNode()
@@ -52,9 +52,9 @@ final class EditionText {
     }
 
     /**
-     * Reads it.
+     * Decodes an edition.
      *
-     * @throws IOException if it is something else; the message repeats nothing of the text
+     * @throws IOException if the text is not one; the message quotes nothing from it
      */
     static EditionFiles read(String text) throws IOException {
         byte[] json;

@@ -19,7 +19,10 @@ import org.bolabaden.outrider.registry.Edition;
  */
 record EditionWriter(Path base) {
 
-    /** Returns the conflict copies that it has made: of each file whose content the authors of {@code next} have not seen. */
+    /**
+     * Writes the files of the next edition. Returns the conflict copies, made of each file with an edit that
+     * {@code next} does not descend from.
+     */
     List<Path> replace(EditionFiles held, EditionFiles next) throws IOException {
         Set<String> names = new TreeSet<>(held.contents().keySet());
         names.addAll(next.contents().keySet());
@@ -46,7 +49,10 @@ record EditionWriter(Path base) {
         return copies;
     }
 
-    /** Named as Syncthing names them, so that no include matches the copy, and {@code status} and {@code lint} report it. */
+    /**
+     * Writes a conflict copy. It is named as Syncthing does, so that no include matches it and {@code status} and
+     * {@code lint} report it.
+     */
     private static Path keepBeside(Path file, byte[] content, Edition edition) throws IOException {
         String name = String.valueOf(file.getFileName());
         int dot = name.lastIndexOf('.') > 0 ? name.lastIndexOf('.') : name.length();

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.registry.Edition;
  */
 record Replacement(Edition from, Edition to, boolean descends, List<Path> conflicts) {
 
-    /** For the event. */
+    /** Describes the replacement for the {@code registry_fetched} event. */
     String reason() {
         return "from a peer" + (descends ? "" : ", which had not seen this node's last edit")
                 + (conflicts.isEmpty() ? "" : "; what this node had is kept in " + conflicts);

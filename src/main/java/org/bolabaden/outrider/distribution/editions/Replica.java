@@ -16,8 +16,8 @@ import org.bolabaden.outrider.registry.load.LoadedRegistry;
 /**
  * The edition that this node holds, on the disk. One thread changes it; any thread may read it.
  *
- * <p>A peer's edition is saved as {@code incoming} before the first file of the registry is replaced. So half an edition that a crash has
- * left is completed, and never taken for an edit.
+ * <p>A peer's edition is saved as {@code incoming} before the first file of the registry is replaced. So an edition
+ * that a crash left half written is completed later, and never mistaken for an edit.
  */
 final class Replica {
     private final ConfigurationDirectory files;
@@ -25,7 +25,7 @@ final class Replica {
     private final Path incoming;
     private volatile Optional<Edition> edition;
 
-    /** Knows the edition of an earlier process. Without one, the node's files count as found. */
+    /** Reads the edition that an earlier process saved. Without one, the node's files will become a first edition. */
     Replica(ConfigurationDirectory files, Path stateDir) {
         this.files = files;
         this.held = DistributionSettings.home(stateDir).resolve("edition");
@@ -37,12 +37,12 @@ final class Replica {
         return edition;
     }
 
-    /** The edition as peers get it. */
+    /** Returns the edition's text, as it is sent to peers. */
     String text() throws IOException {
         return Files.readString(held, StandardCharsets.US_ASCII);
     }
 
-    /** Makes an edition of the node's files if they are not those of the edition that it holds. */
+    /** Makes a new edition of the node's files if they differ from the edition that it holds. */
     void note(LoadedRegistry loaded) throws IOException {
         if (edition.filter(known -> known.version().equals(loaded.registry().version()))
                 .isEmpty()) {
@@ -75,7 +75,7 @@ final class Replica {
         return Files.exists(incoming);
     }
 
-    /** Writes the files of the edition that was accepted; empty: there is none, or it was written already. */
+    /** Writes the files of the accepted edition. Returns empty if there is none, or it has already been written. */
     Optional<Replacement> finish(NodeSettings settings) throws IOException {
         Optional<EditionFiles> own = read(held);
         Optional<EditionFiles> next = read(incoming)

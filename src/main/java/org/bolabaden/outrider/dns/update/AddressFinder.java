@@ -29,9 +29,9 @@ record AddressFinder(HttpCaller web) {
     private static final int LONGEST_TOLD = 40;
 
     /**
-     * Looks for an address of each of these kinds; what is not known for sure is unknown.
+     * Finds an address for each of the record types. An address that is not certain is reported as unknown.
      *
-     * @throws InterruptedException when the thread is to end
+     * @throws InterruptedException when the thread is asked to stop
      */
     Map<RecordType, DesiredRecord> find(AddressSource source, Set<RecordType> types) throws InterruptedException {
         Function<RecordType, DesiredRecord> of =

@@ -3,16 +3,16 @@ package org.bolabaden.outrider.dns.update;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Bytes that do not change.
+ * An immutable sequence of bytes.
  *
- * @param latin1 one character a byte, which makes equality easy
+ * @param latin1 one character for each byte, which makes equality easy
  */
 record Bytes(String latin1) {
     static Bytes of(byte[] value) {
         return new Bytes(new String(value, StandardCharsets.ISO_8859_1));
     }
 
-    /** A new array each time. */
+    /** Returns the bytes in a new array. */
     byte[] array() {
         return latin1.getBytes(StandardCharsets.ISO_8859_1);
     }

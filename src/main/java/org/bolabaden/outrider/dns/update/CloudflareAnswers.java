@@ -18,27 +18,27 @@ import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.observe.ProgramOutput;
 import org.bolabaden.outrider.registry.DnsSettings.RecordType;
 
-/** What Cloudflare's API answers, and what that means. */
+/** Interprets the responses of Cloudflare's API. */
 final class CloudflareAnswers {
     private static final int NOT_FOUND = 404;
     private static final int TOO_MANY = 429;
     private static final int LONGEST_TOLD = 300;
     private static final long LONGEST_PAUSE_SECONDS = 3_600;
-    /** The record is not there (any more). */
+    /** Cloudflare's error code for a record that does not exist, or no longer does. */
     private static final int GONE = 81044;
-    /** A record with the same name, type and address is there already, by both codes. */
+    /** Cloudflare's two error codes for a record that already exists with the same name, type and address. */
     private static final Set<Integer> TAKEN = Set.of(81057, 81058);
 
-    /** A CNAME or NS record has the name. */
+    /** Cloudflare's error codes for a name that a CNAME or NS record occupies. */
     private static final Set<Integer> IN_THE_WAY = Set.of(81053, 81054, 81056);
-    /** What is wrong with a token may come with 400, as all else does that is wrong with a request. */
+    /** Cloudflare's error codes for a bad token. They may come with status 400, like any other bad request. */
     private static final Set<Integer> NO_TOKEN = Set.of(6003, 9106, 9109, 10000, 10001);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private CloudflareAnswers() {}
 
-    /** An address record; empty: it is of another type. */
+    /** Parses an A or AAAA record. Returns empty for a record of another type. */
     static Optional<ZoneRecord> record(JsonNode record) {
         String type = record.path("type").asText();
         if (!type.equals("A") && !type.equals("AAAA")) {
@@ -57,7 +57,7 @@ final class CloudflareAnswers {
         }
     }
 
-    /** The answer, when it says that all went well. */
+    /** Returns the response's JSON if it reports success, and throws otherwise. */
     static JsonNode judge(HttpCaller.Answer reply, ProviderCredentials secrets) throws ZoneException {
         JsonNode answer = json(reply.body());
         if (reply.status() >= 200
@@ -67,21 +67,21 @@ final class CloudflareAnswers {
         }
         List<Integer> codes = new ArrayList<>();
         answer.path("errors").forEach(error -> codes.add(error.path("code").asInt()));
-        // In this order: of a token that is cut off, a part would be left.
-        String words = PrintableText.line(
+        // Remove the token before the text is shortened, or part of it could remain at the cut.
+        String message = PrintableText.line(
                 ProgramOutput.ofAny()
-                        .shown(secrets.without("Cloudflare: HTTP " + reply.status() + said(answer, reply.body()))),
+                        .shown(secrets.without("Cloudflare: HTTP " + reply.status() + errorText(answer, reply.body()))),
                 LONGEST_TOLD);
         if (reply.status() == TOO_MANY) {
             throw ZoneException.limited(
-                    words + "; if it lasts, raise dns.interval, or see who else uses the account", pause(reply));
+                    message + "; if it lasts, raise dns.interval, or see who else uses the account", pause(reply));
         }
         boolean conflict = codes.contains(GONE)
                 || codes.stream().anyMatch(TAKEN::contains)
                 || (reply.status() == NOT_FOUND && codes.isEmpty());
         throw conflict
-                ? ZoneException.conflict(words)
-                : ZoneException.limited(words + remedy(reply.status(), codes), pause(reply));
+                ? ZoneException.conflict(message)
+                : ZoneException.limited(message + remedy(reply.status(), codes), pause(reply));
     }
 
     private static String remedy(int status, List<Integer> codes) {
@@ -98,23 +98,23 @@ final class CloudflareAnswers {
             JsonNode read = JSON.readTree(body);
             return read == null ? JSON.createObjectNode() : read;
         } catch (JsonProcessingException page) {
-            // What stands before the API answers with a page of HTML when the API does not.
+            // When the API is down, the proxy in front of it answers with an HTML page.
             return JSON.createObjectNode();
         }
     }
 
-    /** Its errors, with what lies beneath them. */
-    private static String said(JsonNode answer, String body) {
+    /** Returns the errors of a response, including their chained causes. */
+    private static String errorText(JsonNode answer, String body) {
         List<String> errors = new ArrayList<>();
         answer.path("errors").forEach(error -> {
-            errors.add(words(error));
-            error.path("error_chain").forEach(below -> errors.add(words(below)));
+            errors.add(describe(error));
+            error.path("error_chain").forEach(below -> errors.add(describe(below)));
         });
         String text = errors.isEmpty() ? body : String.join(", ", errors);
         return text.isBlank() ? "" : ": " + text;
     }
 
-    private static String words(JsonNode error) {
+    private static String describe(JsonNode error) {
         return error.path("code").asText() + " " + error.path("message").asText();
     }
 

@@ -7,9 +7,9 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** TXT records at Cloudflare. */
+/** Adds and removes TXT records at Cloudflare. */
 final class CloudflareTexts implements ZoneTexts {
-    // The least that every plan allows.
+    // The lowest TTL that all of Cloudflare's plans allow.
     private static final int TTL = 60;
 
     private final CloudflareZone zone;
@@ -27,7 +27,7 @@ final class CloudflareTexts implements ZoneTexts {
                 .put("content", "\"" + text.value() + "\"")
                 .put("ttl", TTL)
                 .toString();
-        // An order that was cut short may have left this very record.
+        // The record may already exist, left by a certificate order that was interrupted.
         if (ids(text).isEmpty()) {
             zone.callZoneOf(text.name(), HttpMethod.POST, "/dns_records", body);
         }

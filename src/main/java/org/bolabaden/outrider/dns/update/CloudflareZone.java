@@ -23,15 +23,17 @@ import org.bolabaden.outrider.registry.DnsSettings.Cloudflare;
 import org.bolabaden.outrider.registry.HostName;
 
 /**
- * A zone at Cloudflare, over version 4 of its API. A record's mark is its comment, which it has from the call that makes it;
- * the API knows no conditions, so that what {@link org.bolabaden.outrider.dns.ZonePlanner} does in two steps is all there is.
+ * A zone at Cloudflare, accessed through version 4 of its API. A record's owner mark is its comment, which is set in
+ * the call that creates it. The API has no conditional updates, so the two steps of
+ * {@link org.bolabaden.outrider.dns.ZonePlanner} are the only protection against races.
  */
 final class CloudflareZone implements Zone {
     private static final int PER_PAGE = 100;
-    // A name with more records than that is not one of ours; and a server that never ends is left.
+    // A name with more pages of records cannot be one of Outrider's. The limit also ends the paging of a server that
+    // never stops.
     private static final int MOST_PAGES = 100;
     private static final int AUTOMATIC_TTL = 1;
-    // Of the free plan; the others have more.
+    // The limit on a record's comment in Cloudflare's free plan. The other plans allow more.
     private static final int LONGEST_COMMENT = 100;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -113,7 +115,10 @@ final class CloudflareZone implements Zone {
         }
     }
 
-    /** A zone to which the name does not belong takes it for one below its own, and would have it there for ever. */
+    /**
+     * Creates a record, and deletes it again if it got another name. The wrong zone appends its own name, and would
+     * keep that record forever.
+     */
     private void create(ProviderCredentials secrets, String records, ZoneRecord record)
             throws ZoneException, InterruptedException {
         JsonNode made = call(secrets, HttpMethod.POST, records, body(record)).path("result");
@@ -155,7 +160,7 @@ final class CloudflareZone implements Zone {
         }
     }
 
-    /** The zone's id: what was said, or what the API calls the zone that has the names. */
+    /** Returns the zone's id: the configured one, or else the id of the zone that has the names. */
     private String zone(ProviderCredentials secrets, List<String> names) throws ZoneException, InterruptedException {
         Optional<String> known = secrets.zone().or(() -> found);
         if (known.isPresent()) {
@@ -176,7 +181,7 @@ final class CloudflareZone implements Zone {
                         + ProviderCredentials.ZONE + ", or a token with the permissions Zone Read and DNS Edit of it");
     }
 
-    /** The names that a zone with this one can have, the longest first. */
+    /** Returns the possible names of the zone that contains this name, the longest first. */
     static List<String> above(String name) {
         List<String> above = new ArrayList<>();
         String rest = name.startsWith("*.") ? name.substring(2) : name;
@@ -187,7 +192,7 @@ final class CloudflareZone implements Zone {
         return above;
     }
 
-    /** Calls a path below that of the zone which has the name. */
+    /** Calls an API path below the zone that contains the name. */
     JsonNode callZoneOf(String name, HttpMethod method, String path, String body)
             throws ZoneException, InterruptedException {
         ProviderCredentials secrets = secrets();

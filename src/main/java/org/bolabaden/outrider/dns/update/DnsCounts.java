@@ -9,27 +9,27 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * {@code outrider_dns_updates_total{result}}, by how a look at the zone ended, and {@code outrider_dns_out_of_step}. There
- * are no such series before there are records to keep.
+ * The metrics {@code outrider_dns_updates_total{result}}, by the result of each pass over the zone, and
+ * {@code outrider_dns_out_of_step}. The series exist only while {@code dns:} is configured.
  */
 record DnsCounts(MeterRegistry meters, BooleanSupplier outOfStep) {
     private static final List<String> RESULTS = List.of("success", "refused", "failure");
 
-    /** Shows the series, from 0. */
+    /** Creates the series, starting at 0. */
     void begin() {
         all();
     }
 
-    /** Shows them no more. */
+    /** Removes the series. */
     void end() {
         all().forEach(meters::remove);
     }
 
     /**
-     * A look at the zone ended.
+     * Counts a pass over the zone.
      *
-     * @param result {@code success}: all is as it should be; {@code refused}: it could only be right if something were
-     *     touched that is not ours, or without an address; {@code failure}
+     * @param result {@code success} if all is as it should be; {@code refused} if a foreign record is in the way or the
+     *     address is unknown; or {@code failure}
      */
     void count(String result) {
         counter(result).increment();

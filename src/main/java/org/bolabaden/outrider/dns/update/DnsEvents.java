@@ -14,11 +14,11 @@ import org.bolabaden.outrider.dns.SetPlan.Standing;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 
-/** Tells what became of the records: edges alone, each once. */
+/** Emits the events about DNS records: only changes of state, each once. */
 final class DnsEvents {
     private final EventSink events;
     private final Set<RecordKey> withdrawn = new HashSet<>();
-    private Map<RecordKey, String> complaints = new HashMap<>();
+    private Map<RecordKey, String> reported = new HashMap<>();
     private Optional<String> failing = Optional.empty();
 
     DnsEvents(EventSink events) {
@@ -49,22 +49,24 @@ final class DnsEvents {
         };
     }
 
-    /** How the sets stand at the end of a look; what was told and has not changed is not told again. */
+    /**
+     * Reports the problems of the record sets after a pass over the zone. An unchanged problem is not reported again.
+     */
     void stand(List<DnsStatus.OfSet> sets) {
         Map<RecordKey, String> now = new HashMap<>();
         for (DnsStatus.OfSet set : sets) {
             SetPlan plan = set.plan();
-            complaint(plan.standing()).ifPresent(name -> {
+            eventName(plan.standing()).ifPresent(name -> {
                 now.put(plan.key(), name + plan.reason());
-                if (!now.get(plan.key()).equals(complaints.get(plan.key()))) {
+                if (!now.get(plan.key()).equals(reported.get(plan.key()))) {
                     events.emit(Event.warn(name).reason(plan.key() + ": " + plan.reason()));
                 }
             });
         }
-        complaints = now;
+        reported = now;
     }
 
-    private static Optional<String> complaint(Standing standing) {
+    private static Optional<String> eventName(Standing standing) {
         return switch (standing) {
             case REFUSED, LAST -> Optional.of("dns_refused");
             case UNKNOWN -> Optional.of("dns_address_unknown");

@@ -17,8 +17,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * Speaks to one name server, over TCP: updates and their answers do not fit into every datagram, and a forged answer is harder
- * to bring in.
+ * A client for one name server. It uses TCP, because updates and their answers do not always fit into a datagram, and
+ * because an answer is harder to forge.
  */
 record NameServer(Endpoint endpoint) {
     private static final Duration DEADLINE = Duration.ofSeconds(5);
@@ -35,17 +35,17 @@ record NameServer(Endpoint endpoint) {
             9, "NOTAUTH: the server is not the primary of the zone, or does not take the key",
             10, "NOTZONE: a name is not in the zone");
 
-    /** What stands for a code. */
+    /** Returns the name of a response code, with an explanation if there is one. */
     static String words(int rcode) {
         return RCODES.getOrDefault(rcode, "code " + rcode);
     }
 
-    /** Asks for a set. */
+    /** Queries the records of a name and type. */
     WireMessage.Answer query(String name, int type, Optional<TsigKey> key) throws IOException {
         return exchange(WireMessage.query(id(), name, type), key);
     }
 
-    /** Has a zone updated. */
+    /** Sends a dynamic update for a zone. */
     WireMessage.Answer update(String zone, List<WireRecord> demands, List<WireRecord> changes, Optional<TsigKey> key)
             throws IOException {
         return exchange(WireMessage.update(id(), zone, demands, changes), key);
@@ -64,7 +64,7 @@ record NameServer(Endpoint endpoint) {
             }
             TsigKey.Signed signed = key.get().sign(message, System.currentTimeMillis() / 1_000);
             WireMessage.Answer answer = send(socket, signed.bytes().array());
-            // An error about the key itself comes without a signature that could be trusted.
+            // An error about the key itself has no signature that could be verified.
             if (answer.rcode() != NOTAUTH || !answer.tsig().isEmpty()) {
                 key.get().verify(answer, signed.mac(), System.currentTimeMillis() / 1_000);
             }
@@ -72,7 +72,7 @@ record NameServer(Endpoint endpoint) {
         } catch (SocketTimeoutException late) {
             throw new IOException("no answer within " + DEADLINE.toSeconds() + " s", late);
         } catch (SocketException | EOFException | UnknownHostException gone) {
-            // In the same words however it went, so that it is told once.
+            // All these failures get the same message, so that the outage is reported only once.
             throw new IOException("it cannot be reached over TCP; start it, or correct dns.server", gone);
         } catch (BufferUnderflowException cut) {
             throw new IOException("the answer is cut off", cut);

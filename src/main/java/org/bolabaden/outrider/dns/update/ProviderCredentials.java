@@ -12,11 +12,11 @@ import org.bolabaden.outrider.secret.EnvironmentFile.Value;
 import org.bolabaden.outrider.secret.SecretFile;
 
 /**
- * Cloudflare's token and the zone's id: of {@code token_file}, else of the environment, else of secrets.env. Read anew each
- * time, so that one that was replaced is used.
+ * Cloudflare's token and the zone's id. They come from {@code token_file}, else the environment, else secrets.env. They
+ * are read for each use, so that a replaced token takes effect.
  *
- * @param token never shown
- * @param zone empty: nobody said
+ * @param token the API token, which is never shown
+ * @param zone the zone's id; empty if it is not configured
  */
 record ProviderCredentials(String token, Optional<String> zone) {
     static final String TOKEN = "CF_API_TOKEN";
@@ -27,9 +27,9 @@ record ProviderCredentials(String token, Optional<String> zone) {
     private static final Pattern PLAIN_ID = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
     /**
-     * Reads them.
+     * Reads the token and the zone's id.
      *
-     * @throws IOException in words that name the place and not the content
+     * @throws IOException with a message that names the place but not its content
      */
     static ProviderCredentials read(Cloudflare settings, Map<String, String> environment) throws IOException {
         EnvironmentFile file = EnvironmentFile.read(settings.secrets(), LONGEST);
@@ -63,7 +63,7 @@ record ProviderCredentials(String token, Optional<String> zone) {
         return new Value(file.toString(), SecretFile.line(file, LONGEST).strip());
     }
 
-    /** The text without them. */
+    /** Returns the text with the token removed. */
     String without(String text) {
         return text.replace(token, "…");
     }

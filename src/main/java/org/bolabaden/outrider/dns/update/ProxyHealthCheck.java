@@ -18,12 +18,15 @@ import org.bolabaden.outrider.observe.Trouble;
 import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.registry.DnsSettings.EdgeCheck;
 
-/** Asks our own proxies through the front door, as a visitor does. A thread of its own, so that no provider delays it. */
+/**
+ * Checks this node's own proxies the way a client reaches them. It has its own thread, so that a slow DNS provider
+ * cannot delay it.
+ */
 final class ProxyHealthCheck implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration DEADLINE = Duration.ofSeconds(3);
     private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
-    // A short time to death is looked at often enough to be kept.
+    // At least this many checks run within the configured failure time, so that a short time is honoured too.
     private static final int LOOKS_TO_DEATH = 4;
 
     private final EdgeCheck check;
@@ -52,7 +55,7 @@ final class ProxyHealthCheck implements AutoCloseable {
         return new HttpCaller(vertx, DEADLINE, 1);
     }
 
-    /** Why our own proxies are held for dead; empty: they are not. */
+    /** Returns why this node's proxies count as dead, or empty if they do not. */
     Optional<String> dead() {
         return health.dead();
     }
@@ -69,19 +72,22 @@ final class ProxyHealthCheck implements AutoCloseable {
         return pause;
     }
 
-    /** What is wrong with one answer; empty: nothing. Whether a visitor would trust the certificate is not asked. */
+    /**
+     * Makes one request and returns what is wrong with the response, or empty if it is good. The certificate is not
+     * verified.
+     */
     static Optional<String> fault(EdgeCheck check, HttpCaller web) throws InterruptedException {
         try {
             RequestOptions request = HttpCaller.request(HttpMethod.GET, check.url());
-            // The name goes into the Host header and the TLS handshake, the connection to where the URL says.
+            // The name goes into the Host header and the TLS handshake, while the connection goes to the URL's host.
             check.host()
                     .ifPresent(name -> request.setServer(
                                     SocketAddress.inetSocketAddress(request.getPort(), request.getHost()))
                             .setHost(name));
-            HttpClientOptions anybody =
+            HttpClientOptions trustAll =
                     new HttpClientOptions().setTrustAll(true).setVerifyHost(false);
             int status =
-                    HttpCaller.await(web.send(request, "", anybody), DEADLINE).status();
+                    HttpCaller.await(web.send(request, "", trustAll), DEADLINE).status();
             return check.status().filter(good -> !good.contains(status)).map(bad -> "HTTP " + status);
         } catch (IOException silent) {
             return Optional.of(String.valueOf(silent.getMessage()));

@@ -23,13 +23,13 @@ import org.bolabaden.outrider.registry.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps this node's public records, on a thread of its own, for as long as there are settings for it. Whatever a provider
- * does holds up nothing else; ending it leaves the zone as it is.
+ * The stage that maintains this node's public DNS records while {@code dns:} is configured. It has its own thread, so a
+ * slow provider delays nothing else. Stopping it leaves the zone as it is.
  */
 public final class PublicRecords implements Stage {
-    // An API that hangs is worth no more patience than that; the next attempt comes.
+    // The deadline of an API call. Waiting longer for a hung API gains nothing, because the call is retried.
     private static final Duration DEADLINE = Duration.ofSeconds(10);
-    // A page of 100 records is 60 kB.
+    // The limit on a response's size. A page of 100 records is 60 kB.
     private static final int LONGEST_ANSWER = 1_000_000;
 
     private final Seams seams;
@@ -38,23 +38,23 @@ public final class PublicRecords implements Stage {
     private final EventSink events;
     private final InstantSource clock;
     private final DnsCounts counts;
-    // It outlives a change of the settings, after which the earlier address is still known as ours.
+    // This outlives a change of the settings, so that the earlier address is still known to be this node's.
     private final Namesakes namesakes = new Namesakes();
-    private volatile @Nullable RecordUpdater keeper;
+    private volatile @Nullable RecordUpdater updater;
     private volatile UnservedRecords unserved = names -> Optional.of(Map.of());
 
     /**
-     * What others know.
+     * The facts that this stage gets from other stages.
      *
      * @param node this node's name
      * @param drained whether this node is drained now
      * @param deadSince the nodes that a majority of all peers has seen dead without a break, and since when
-     * @param nodes how many there are, this one included
+     * @param nodes the number of nodes, including this one
      */
     public record Seams(
             String node, BooleanSupplier drained, Supplier<Map<NodeName, Instant>> deadSince, IntSupplier nodes) {}
 
-    /** Keeps nothing before {@link #follow}. */
+    /** Creates the stage. It maintains no records before {@link #follow} is called. */
     public PublicRecords(
             Seams seams,
             Vertx vertx,
@@ -71,7 +71,7 @@ public final class PublicRecords implements Stage {
                 new DnsCounts(meters, () -> !status().map(DnsStatus::isRight).orElse(true));
     }
 
-    /** To be called before the start. */
+    /** Sets the source that says for which names this node lacks a certificate. Call it before the start. */
     public void watchCertificates(UnservedRecords source) {
         unserved = source;
     }
@@ -85,21 +85,23 @@ public final class PublicRecords implements Stage {
         follow(running.settings().dns());
     }
 
-    /** Keeps what these settings say from now on; empty: nothing, and what is in the zone stays. */
+    /**
+     * Maintains the records of these settings from now on. If they are empty, it stops and leaves the zone as it is.
+     */
     public synchronized void follow(Optional<DnsSettings> settings) {
-        RecordUpdater before = keeper;
+        RecordUpdater before = updater;
         if (before != null && settings.filter(before.settings()::equals).isPresent()) {
             return;
         }
         close();
         if (settings.isEmpty()) {
-            keeper = null;
+            updater = null;
             counts.end();
             return;
         }
         counts.begin();
         HttpCaller web = caller(vertx);
-        keeper = new RecordUpdater(
+        updater = new RecordUpdater(
                 settings.get(),
                 seams,
                 new RecordUpdater.Tools(
@@ -113,19 +115,19 @@ public final class PublicRecords implements Stage {
                         counts));
     }
 
-    /** How the records stand; empty: none are kept. */
+    /** Returns the state of the records, or empty if this node maintains none. */
     public Optional<DnsStatus> status() {
-        return Optional.ofNullable(keeper).map(RecordUpdater::status);
+        return Optional.ofNullable(updater).map(RecordUpdater::status);
     }
 
     @Override
     public Stream<Heartbeat> heartbeats() {
-        return Stream.ofNullable(keeper).map(RecordUpdater::pulse);
+        return Stream.ofNullable(updater).map(RecordUpdater::pulse);
     }
 
     /** Ends the thread, and leaves the zone as it is. */
     @Override
     public synchronized void close() {
-        Optional.ofNullable(keeper).ifPresent(RecordUpdater::close);
+        Optional.ofNullable(updater).ifPresent(RecordUpdater::close);
     }
 }

@@ -15,19 +15,19 @@ import org.bolabaden.outrider.registry.DnsSettings.RecordType;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * What is known at a moment, of which follows what this node wants.
+ * The current facts from which this node's desired records follow.
  *
  * @param drained whether this node is drained
- * @param edge why our own proxies are held for dead; empty: they are not
- * @param unserved why this node has no usable certificate for the records of these names
- * @param dead peers whose records may go
+ * @param edge why this node's proxies count as dead; empty if they do not
+ * @param unserved for each affected record name, why this node has no usable certificate for it
+ * @param dead the peers whose records may be deleted
  */
 record RecordInput(boolean drained, Optional<String> edge, Map<String, String> unserved, Set<String> dead) {
     RecordInput {
         dead = Set.copyOf(dead);
     }
 
-    /** Of the peers, those that have been dead for long enough. */
+    /** Returns the peers that have been dead for long enough to lose their records. */
     static Set<String> dead(DnsSettings settings, Map<NodeName, Instant> deadSince, Instant now) {
         Optional<Instant> before = settings.withdrawal().deadPeersAfter().map(now::minus);
         return deadSince.entrySet().stream()
@@ -37,7 +37,7 @@ record RecordInput(boolean drained, Optional<String> edge, Map<String, String> u
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Why the records are to go; empty: they are to be there. */
+    /** Returns why this node's records should be withdrawn, or empty if they should be published. */
     Optional<String> withdrawal(DnsSettings settings) {
         if (drained && settings.withdrawal().onDrain()) {
             return Optional.of("this node is drained");
@@ -45,7 +45,7 @@ record RecordInput(boolean drained, Optional<String> edge, Map<String, String> u
         return edge.map(why -> "our own proxies do not answer: " + why);
     }
 
-    /** What this node wants. */
+    /** Returns this node's desired records. */
     DesiredRecords wanted(String node, DnsSettings settings, Map<RecordType, DesiredRecord> addresses) {
         Map<RecordKey, DesiredRecord> wishes = new HashMap<>();
         for (String name : settings.names()) {

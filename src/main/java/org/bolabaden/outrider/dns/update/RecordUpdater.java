@@ -24,20 +24,21 @@ import org.bolabaden.outrider.registry.DnsSettings;
 import org.bolabaden.outrider.registry.DnsSettings.RecordType;
 
 /**
- * The thread that keeps the records of one set of settings. It looks at the zone in every interval, and at once when this
- * node is drained or undrained, its proxies die or recover, or a peer is dead for long enough. After a failure it comes back
- * for as long as it takes, ever more seldom.
+ * The thread that maintains the DNS records for one set of settings. It reads the zone at every interval, and at once
+ * when this node is drained or undrained, its proxies die or recover, or a peer has been dead for long enough. After a
+ * failure it retries without end, with growing pauses.
  */
 final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(500);
     private static final Duration UNTIL_OTHERS_DECIDE = Duration.ofSeconds(2);
     private static final Duration UNTIL_CERTIFICATES_ARE_KNOWN = Duration.ofMillis(100);
     private static final Duration AFTER_A_BUG = Duration.ofMinutes(1);
-    // A call has ten seconds, and a look has ten readings of some calls.
+    // A turn may be long: each call has ten seconds, and a pass has up to ten readings of several calls each.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(15);
-    // Echo services are other people's: asked in every fifth interval, and sooner while they do not agree.
+    // Echo services belong to other people, so they are asked only every fifth interval, or sooner while they disagree.
     private static final int INTERVALS_AN_ADDRESS_HOLDS = 5;
-    // With a short interval, the look itself takes longer than the rest.
+    // The least pause assumed for another node: with a short interval, its pass over the zone takes longer than its
+    // pause.
     private static final Duration LEAST_REST_OF_OTHERS = Duration.ofSeconds(3);
     private static final double SPREAD = 0.1;
 
@@ -50,11 +51,12 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     private Map<RecordType, DesiredRecord> addresses = Map.of();
     private long addressesUntil = System.nanoTime();
     private int failures;
-    // The next look, and what there is to know by then; empty: no news brings it forward.
-    private long nextLook = System.nanoTime();
+    // When the next pass is due, and the facts that the last one used. While those are empty, no change of facts brings
+    // the pass forward.
+    private long nextPass = System.nanoTime();
     private Optional<RecordInput> known = Optional.empty();
 
-    /** What it works with. */
+    /** The collaborators of a {@link RecordUpdater}. */
     record Tools(
             Zone zone,
             Namesakes namesakes,
@@ -65,7 +67,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
             InstantSource clock,
             DnsCounts counts) {}
 
-    /** Begins at once. */
+    /** Creates the updater and starts its thread. */
     RecordUpdater(DnsSettings settings, PublicRecords.Seams seams, Tools tools) {
         this.settings = settings;
         this.seams = seams;
@@ -93,7 +95,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
         return worker.heartbeat();
     }
 
-    private RecordInput situation() {
+    private RecordInput currentInput() {
         return new RecordInput(
                 seams.drained().getAsBoolean(),
                 tools.edge().flatMap(ProxyHealthCheck::dead),
@@ -102,22 +104,25 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
                         settings, seams.deadSince().get(), tools.clock().instant()));
     }
 
-    /** Looks when it is time, and sooner when something is new. */
+    /** Updates the zone when the interval is over, or sooner if the facts have changed. */
     private Duration turn() throws InterruptedException {
         if (tools.unserved().among(settings.names()).isEmpty()) {
             return UNTIL_CERTIFICATES_ARE_KNOWN;
         }
-        RecordInput now = situation();
-        if (nextLook - System.nanoTime() <= 0
+        RecordInput now = currentInput();
+        if (nextPass - System.nanoTime() <= 0
                 || known.filter(before -> !before.equals(now)).isPresent()) {
             known = Optional.of(now);
-            Duration rest = Collections.max(List.of(look(), leastPause()));
-            nextLook = System.nanoTime() + rest.toNanos();
+            Duration rest = Collections.max(List.of(updateZone(), leastPause()));
+            nextPass = System.nanoTime() + rest.toNanos();
         }
-        return Collections.min(List.of(TICK, Duration.ofNanos(nextLook - System.nanoTime())));
+        return Collections.min(List.of(TICK, Duration.ofNanos(nextPass - System.nanoTime())));
     }
 
-    /** The provider's limit is that of all nodes together: the peers, or those whose records are there. */
+    /**
+     * Returns the least pause between passes. The provider's rate limit is shared by all nodes: the peers, or the
+     * owners of the records if those are more.
+     */
     private Duration leastPause() {
         int seen = (int) status.sets().stream()
                 .flatMap(set -> set.observed().stream())
@@ -129,19 +134,22 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
                         settings.names().size(), Math.max(seen, seams.nodes().getAsInt()));
     }
 
-    /** How long another machine with these settings may take to look at the zone: its rest between two looks, and half as much again. */
+    /**
+     * Returns how long another machine with these settings may take to read the zone: one and a half times its pause
+     * between passes.
+     */
     private Duration timeToAnswer() {
         Duration rest = Collections.max(List.of(settings.interval(), leastPause(), LEAST_REST_OF_OTHERS));
         return rest.plus(rest.dividedBy(2));
     }
 
-    private Duration look() throws InterruptedException {
+    private Duration updateZone() throws InterruptedException {
         findAddresses();
         try {
             return settled(new ZoneUpdate(
                             tools.zone(),
                             settings.names(),
-                            () -> situation().wanted(seams.node(), settings, addresses),
+                            () -> currentInput().wanted(seams.node(), settings, addresses),
                             (wanted, observed) -> tools.namesakes()
                                     .plan(wanted, observed, tools.clock().instant(), timeToAnswer()),
                             this)
@@ -173,7 +181,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
                 sets.stream().map(set -> set.plan().standing()).collect(Collectors.toSet());
         boolean refused = standings.contains(Standing.REFUSED) || standings.contains(Standing.UNKNOWN);
         tools.counts().count(refused ? "refused" : "success");
-        // Nodes that were started together do not ask together for ever.
+        // Add jitter, so that nodes that started together do not keep calling the provider together.
         double factor = 1 + SPREAD * (2 * ThreadLocalRandom.current().nextDouble() - 1);
         return standings.contains(Standing.WAITING)
                 ? UNTIL_OTHERS_DECIDE
@@ -188,7 +196,7 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
         Instant since = status.trouble().map(DnsStatus.Trouble::since).orElseGet(tools.clock()::instant);
         show(status.sets(), Optional.of(new DnsStatus.Trouble(since, why)));
         if (failure.retryAfter().isPresent()) {
-            // Nobody who wants to be left alone is asked again because of news.
+            // A provider that asked for a pause is not called earlier, even if the facts change.
             known = Optional.empty();
         }
         return ProviderBackoff.after(

@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * So many requests in any window of time, and the next waits. Cloudflare takes 1,200 in five minutes of a user, with all
- * nodes and tools together: a node keeps to a quarter of that, and all nodes at rest to half.
+ * Limits the requests in any window of time; a further request waits. Cloudflare allows a user 1,200 in five minutes,
+ * across all nodes and tools. One node uses at most a quarter of that, and all idle nodes together at most half.
  */
 final class RequestBudget {
     static final int CLOUDFLARE_MOST = 300;
@@ -23,7 +23,7 @@ final class RequestBudget {
         this.window = window.toNanos();
     }
 
-    /** How long the whole fleet has to take for so many requests. */
+    /** Returns the time over which the whole fleet must spread this many requests. */
     static Duration shared(long requests) {
         return CLOUDFLARE_WINDOW.multipliedBy(requests).dividedBy(FLEET_MOST);
     }
@@ -35,7 +35,10 @@ final class RequestBudget {
         }
     }
 
-    /** Counts a request if it may be made at that nano clock: 0; else how long to wait. */
+    /**
+     * Counts a request and returns 0 if it may be made at the given {@link System#nanoTime}. Otherwise returns the
+     * nanoseconds to wait.
+     */
     long reserve(long now) {
         while (!spent.isEmpty() && now - spent.peekFirst() >= window) {
             spent.removeFirst();

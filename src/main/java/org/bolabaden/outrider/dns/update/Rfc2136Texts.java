@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.registry.DnsSettings;
 
-/** TXT records by dynamic updates (RFC 2136). */
+/** Adds and removes TXT records by dynamic updates (RFC 2136). */
 final class Rfc2136Texts implements ZoneTexts {
     private static final int TTL = 10;
 
@@ -21,7 +21,7 @@ final class Rfc2136Texts implements ZoneTexts {
 
     @Override
     public void add(Text text) throws ZoneException {
-        // Beside a CNAME the server would ignore the record, and say that all went well.
+        // Require that the name is no CNAME. The server would otherwise ignore the record and still report success.
         update(
                 List.of(WireRecord.absent(text.name(), WireRecord.CNAME)),
                 WireRecord.text(text.name(), text.value(), TTL));
@@ -59,7 +59,7 @@ final class Rfc2136Texts implements ZoneTexts {
         }
     }
 
-    /** The zone itself knows best where a server inside it is. */
+    /** Resolves a name server inside the zone by asking the zone's own primary, which has the current address. */
     private String address(String host) throws IOException {
         List<WireRecord> found = ask(host, WireRecord.A);
         return found.isEmpty()

@@ -19,17 +19,17 @@ import org.bolabaden.outrider.registry.DnsSettings.RecordType;
 import org.bolabaden.outrider.registry.DnsSettings.Rfc2136;
 
 /**
- * A zone of a name server that takes dynamic updates. Records have no comments there: the marks of a name's records are texts
- * beside it, {@code _outrider.www.example.org TXT "outrider node=node1 203.0.113.5"}, for a wildcard at {@code
- * _outrider._wildcard}. A record and its mark are changed in one update, which demands that both sets are exactly as they were
- * read, and is made as a whole or not at all.
+ * A zone on a name server that accepts dynamic updates. Its records have no comments, so the owner marks are TXT
+ * records beside the name: {@code _outrider.www.example.org TXT "outrider node=node1 203.0.113.5"}, or at
+ * {@code _outrider._wildcard} for a wildcard. A record and its mark are changed in one atomic update, which requires
+ * that both sets are exactly as they were read.
  */
 final class Rfc2136Zone implements Zone {
     private static final String MARKS = "_outrider.";
     private static final int LONGEST_TEXT = 255;
     private static final int NXDOMAIN = 3;
     private static final int NXRRSET = 8;
-    /** The zone is not as an update demanded. */
+    /** The response codes that mean that a prerequisite of an update was not met. */
     private static final Set<Integer> UNMET = Set.of(NXDOMAIN, 6, 7, NXRRSET);
 
     private final Rfc2136 settings;
@@ -38,7 +38,7 @@ final class Rfc2136Zone implements Zone {
     private final Set<String> aliases = new HashSet<>();
     private final Map<String, Sets> read = new HashMap<>();
 
-    /** What a name has, as it was read last: addresses of both kinds, and marks. */
+    /** The records of a name as they were last read: addresses of both types, and owner marks. */
     private record Sets(List<WireRecord> a, List<WireRecord> aaaa, List<WireRecord> marks) {
         List<WireRecord> of(RecordType type) {
             return switch (type) {
@@ -114,7 +114,10 @@ final class Rfc2136Zone implements Zone {
                 .toList();
     }
 
-    /** The name's own: what a wildcard answers for it is not there. Only an update can tell, and is spared where a record is certain. */
+    /**
+     * Returns the name's own records, without those that a wildcard supplies. Only an update's prerequisite can tell
+     * them apart, and it is skipped if a record is certainly the name's own.
+     */
     private List<WireRecord> own(String name, int type, Predicate<WireRecord> certain, Optional<TsigKey> key)
             throws IOException {
         List<WireRecord> found = ask(name, type, key);
@@ -160,7 +163,7 @@ final class Rfc2136Zone implements Zone {
     @Override
     public void apply(Change change) throws ZoneException {
         RecordKey set = change.record().key();
-        // Read once, and changed once: what comes after it is to be planned anew.
+        // Each reading allows one change. A further change must be planned from a new reading.
         Sets before = read.remove(set.name());
         if (before == null) {
             throw ZoneException.conflict("the zone was changed by this node itself, and is read again");

@@ -8,12 +8,12 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HostName;
 
 /**
- * Waits until the public name servers of a zone have new TXT records. They are asked themselves, so that no resolver remembers that a
- * record was missing.
+ * Waits until the public name servers of a zone have new TXT records. They are queried directly, so that no resolver
+ * caches that a record was missing.
  *
- * @param port at which they answer
+ * @param port the port at which they answer
  * @param longest how long a server may lag behind
- * @param blind how long is waited when none of them can be asked from here
+ * @param blind how long to wait if none of them can be queried from this node
  */
 public record TextPropagation(int port, Duration longest, Duration blind) {
     public static final TextPropagation PUBLIC = new TextPropagation(53, Duration.ofMinutes(2), Duration.ofSeconds(30));
@@ -58,7 +58,7 @@ public record TextPropagation(int port, Duration longest, Duration blind) {
 
     private static boolean has(NameServer server, ZoneTexts.Text text) throws IOException {
         WireMessage.Answer answer = server.query(text.name(), WireRecord.TXT, Optional.empty());
-        // A server that refuses, or has lost the zone, is passed over by resolvers too.
+        // A server that refuses, or has lost the zone, is skipped, as resolvers skip it too.
         if (answer.rcode() != 0 && !NameServer.words(answer.rcode()).equals("NXDOMAIN")) {
             throw new IOException(NameServer.words(answer.rcode()));
         }

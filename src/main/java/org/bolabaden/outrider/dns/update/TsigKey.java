@@ -16,11 +16,11 @@ import javax.crypto.spec.SecretKeySpec;
 import org.bolabaden.outrider.secret.SecretFile;
 
 /**
- * The key that updates are signed with (TSIG, RFC 8945), and how.
+ * The key with which updates are signed (TSIG, RFC 8945).
  *
- * @param name the key's, which the server knows
+ * @param name the key's name, as the server knows it
  * @param algorithm such as {@code hmac-sha256}
- * @param secret never shown
+ * @param secret the shared secret, which is never shown
  */
 record TsigKey(String name, String algorithm, Bytes secret) {
     private static final int FUDGE_SECONDS = 300;
@@ -45,7 +45,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
     /**
      * Reads a key as tsig-keygen writes it, or in one line.
      *
-     * @throws IOException in words that name the file and not its content
+     * @throws IOException with a message that names the file but not its content
      */
     static TsigKey read(Path file) throws IOException {
         String text = SecretFile.readAscii(file, LONGEST).strip();
@@ -85,10 +85,10 @@ record TsigKey(String name, String algorithm, Bytes secret) {
     }
 
     /**
-     * A message with its signature.
+     * A signed DNS message.
      *
-     * @param bytes all of it
-     * @param mac the signature, with which that of the answer begins
+     * @param bytes the whole message, including the signature
+     * @param mac the signature, which is also an input to the answer's signature
      */
     record Signed(Bytes bytes, Bytes mac) {}
 
@@ -114,7 +114,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
         return new Signed(Bytes.of(whole), Bytes.of(mac));
     }
 
-    /** Makes sure that the answer is the server's. */
+    /** Verifies that the answer is signed with this key, and so comes from the server. */
     void verify(WireMessage.Answer answer, Bytes requestMac, long seconds) throws IOException {
         if (answer.tsig().size() != 1) {
             throw new IOException("the answer is not signed");

@@ -8,9 +8,9 @@ import java.util.Optional;
 @FunctionalInterface
 public interface UnservedRecords {
     /**
-     * Never blocks.
+     * Returns the record names for which this node lacks a certificate. It never blocks.
      *
-     * @return why, for each such name; empty: it is not known yet, and the zone is left alone
+     * @return the reason for each such name; empty if that is not known yet, in which case the zone is left alone
      */
     Optional<Map<String, String>> among(List<String> names);
 }

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * Numbers and names as DNS messages have them (RFC 1035); names in lower case and without their last dot.
+ * Encodes numbers and names for DNS messages (RFC 1035). Names are in lower case and have no trailing dot.
  *
- * <p>dnsjava is not used: by being on the class path it replaces the resolver of the whole process.
+ * <p>dnsjava is not used, because its mere presence on the class path replaces the resolver of the whole process.
  */
 final class Wire {
     private static final int LONGEST_NAME = 255;
@@ -39,7 +39,7 @@ final class Wire {
         return this;
     }
 
-    /** Bytes with their length before them. */
+    /** Writes bytes, preceded by their 16-bit length. */
     Wire sized(byte[] value) {
         return u16(value.length).bytes(value);
     }
@@ -58,11 +58,11 @@ final class Wire {
         return out.toByteArray();
     }
 
-    /** Reads a name, which may end in another place of the message. */
+    /** Reads a name, which may continue elsewhere in the message through a compression pointer. */
     static String name(ByteBuffer in) throws IOException {
         StringBuilder name = new StringBuilder();
         ByteBuffer at = in;
-        // Each jump goes backwards, so that no message holds a reader for ever.
+        // Each pointer must lead backwards, so that no message can cause an endless loop.
         int before = in.position();
         for (int length = at.get() & 0xff; length != 0; length = at.get() & 0xff) {
             if ((length & POINTER) == POINTER) {

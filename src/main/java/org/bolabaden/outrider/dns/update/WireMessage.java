@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** DNS messages: a question, an update (RFC 2136), and what comes back. */
+/** Builds DNS queries and updates (RFC 2136), and parses the answers. */
 final class WireMessage {
     private static final int UPDATE = 5 << 11;
     private static final int HEADER = 12;
@@ -14,16 +14,16 @@ final class WireMessage {
 
     private WireMessage() {}
 
-    /** A question for a set, to the zone's own server. */
+    /** Builds a query for the records of a name and type, to be sent to the zone's own server. */
     static byte[] query(int id, String name, int type) {
         return message(id, 0, name, type, List.of(), List.of());
     }
 
     /**
-     * An update of a zone, which is made as a whole or not at all.
+     * Builds an atomic update of a zone.
      *
-     * @param demands what must hold in the zone
-     * @param changes what is added and removed
+     * @param demands the prerequisites that must hold in the zone
+     * @param changes the records to add and remove
      */
     static byte[] update(int id, String zone, List<WireRecord> demands, List<WireRecord> changes) {
         return message(id, UPDATE, zone, WireRecord.SOA, demands, changes);
@@ -39,16 +39,16 @@ final class WireMessage {
     }
 
     /**
-     * What came back.
+     * A name server's answer.
      *
-     * @param rcode 0: all is well
-     * @param answers the second section
-     * @param tsig the signature; empty: none
+     * @param rcode the response code; 0 means success
+     * @param answers the records of the answer section
+     * @param tsig the signature; empty if there is none
      * @param unsigned the message without its signature, as it was signed
      */
     record Answer(int id, int rcode, List<WireRecord> answers, List<WireRecord> tsig, Bytes unsigned) {}
 
-    /** Reads a message. */
+    /** Parses a name server's answer. */
     static Answer read(byte[] message) throws IOException {
         try {
             ByteBuffer in = ByteBuffer.wrap(message);
@@ -90,7 +90,7 @@ final class WireMessage {
         long ttl = in.getInt() & 0xffffffffL;
         byte[] data = new byte[in.getShort() & 0xffff];
         if (type == WireRecord.NS && data.length > 0) {
-            // The server's name may end elsewhere in the message, so it is kept as a text.
+            // An NS record's name may use compression pointers into the message, so it is expanded and kept as text.
             int end = in.position() + data.length;
             Bytes server = WireRecord.text(name, Wire.name(in), ttl).data();
             in.position(end);

@@ -35,7 +35,7 @@ record WireRecord(String name, int type, int rrClass, long ttl, Bytes data) {
         return new WireRecord(name, type(RecordType.of(address)), IN, ttl, Bytes.of(address.getAddress()));
     }
 
-    /** Of text that one string can hold. */
+    /** Returns a TXT record. The text must fit into one string of 255 bytes. */
     static WireRecord text(String name, String text, long ttl) {
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
         return new WireRecord(
@@ -46,7 +46,7 @@ record WireRecord(String name, int type, int rrClass, long ttl, Bytes data) {
                 Bytes.of(new Wire().u8(bytes.length).bytes(bytes).toBytes()));
     }
 
-    /** What it says, when it is a text. */
+    /** Returns the text of a TXT record. */
     String text() {
         StringBuilder text = new StringBuilder();
         ByteBuffer in = ByteBuffer.wrap(data.array());
@@ -58,22 +58,25 @@ record WireRecord(String name, int type, int rrClass, long ttl, Bytes data) {
         return text.toString();
     }
 
-    /** Demands that the set has exactly this record, and those that are demanded beside it. */
+    /**
+     * Returns the prerequisite that the record set consists exactly of this record and the others that are required
+     * with it.
+     */
     WireRecord demanded() {
         return new WireRecord(name, type, IN, 0, data);
     }
 
-    /** Demands that there is such a set. */
+    /** Returns the prerequisite that a record set of this name and type exists. */
     static WireRecord demanded(String name, int type) {
         return new WireRecord(name, type, ANY, 0, NOTHING);
     }
 
-    /** Demands that there is no such set. */
+    /** Returns the prerequisite that no record set of this name and type exists. */
     static WireRecord absent(String name, int type) {
         return new WireRecord(name, type, NONE, 0, NOTHING);
     }
 
-    /** Removes this record. */
+    /** Returns the update that deletes this record. */
     WireRecord removed() {
         return new WireRecord(name, type, NONE, 0, data);
     }

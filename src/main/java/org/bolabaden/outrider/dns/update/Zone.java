@@ -9,9 +9,11 @@ import org.bolabaden.outrider.dns.ZoneRecord;
 import org.bolabaden.outrider.http.HttpCaller;
 import org.bolabaden.outrider.registry.DnsSettings;
 
-/** A zone at its provider. For one thread; each call blocks, up to its deadlines. */
+/**
+ * A DNS zone at its provider. Only one thread may use it, and each call blocks until it ends or its deadline passes.
+ */
 public interface Zone {
-    /** The one of those settings, to which nobody has spoken yet. */
+    /** Returns the zone that the settings describe, without contacting the provider. */
     static Zone of(DnsSettings settings, Map<String, String> environment, HttpCaller web) {
         return switch (settings.provider()) {
             case DnsSettings.Cloudflare cloudflare ->
@@ -26,27 +28,28 @@ public interface Zone {
     }
 
     /**
-     * All address records of the names, anew.
+     * Reads all address records of the names from the provider.
      *
-     * @throws InterruptedException when the thread is to end
+     * @throws InterruptedException when the thread is asked to stop
      */
     List<ZoneRecord> records(List<String> names) throws ZoneException, InterruptedException;
 
-    /** Those of the names that {@link #records} read last which are a CNAME. */
+    /** Returns the names that were a CNAME when {@link #records} last read them. */
     default Set<String> aliases() {
         return Set.of();
     }
 
-    /** The least time between two readings of so many names, when so many nodes do the same. */
+    /** Returns the least time between two readings of this many names, if this many nodes read them too. */
     default Duration leastPause(int names, int nodes) {
         return Duration.ZERO;
     }
 
     /**
-     * Makes one change, which was planned for what {@link #records} returned last. When it fails it may have been made all the same.
+     * Makes one change, which was planned for what {@link #records} returned last. A change that fails may still have
+     * been applied.
      *
      * @throws ZoneException a {@linkplain ZoneException#isConflict() conflict} when the zone is not as it was read
-     * @throws InterruptedException when the thread is to end
+     * @throws InterruptedException when the thread is asked to stop
      */
     void apply(Change change) throws ZoneException, InterruptedException;
 }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.dns.update;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A provider did not do what it was asked for; the message is one line for people, without secrets. */
+/** A call to a DNS provider failed. The message is one line for the operator, without secrets. */
 public final class ZoneException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -20,12 +20,12 @@ public final class ZoneException extends Exception {
         return new ZoneException(message, false, Optional.empty());
     }
 
-    /** The zone is not as it was read: it is to be read again. */
+    /** Returns the failure for a zone that has changed since it was read, and must be read again. */
     static ZoneException conflict(String message) {
         return new ZoneException(message, true, Optional.empty());
     }
 
-    /** The provider wants to be left alone. */
+    /** Returns a failure after which the provider may have asked for a pause. */
     static ZoneException limited(String message, Optional<Duration> retryAfter) {
         return new ZoneException(message, false, retryAfter);
     }

@@ -13,7 +13,7 @@ import org.bolabaden.outrider.http.HttpCaller;
 import org.bolabaden.outrider.registry.DnsSettings;
 import org.bolabaden.outrider.registry.DnsSettings.RecordType;
 
-/** What would be done now. Nothing is changed. */
+/** Computes the changes that would be made to the DNS zone now, without making them. */
 public final class ZonePreview {
     private ZonePreview() {}
 
@@ -23,7 +23,7 @@ public final class ZonePreview {
      * @param node this node's name
      * @param drained whether this node is drained
      * @throws ZoneException when the zone cannot be read
-     * @throws InterruptedException when the thread is to end
+     * @throws InterruptedException when the thread is asked to stop
      */
     public static DnsStatus of(
             DnsSettings settings, String node, boolean drained, Map<String, String> environment, Vertx vertx)

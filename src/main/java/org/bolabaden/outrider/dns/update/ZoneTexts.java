@@ -7,10 +7,10 @@ import org.bolabaden.outrider.registry.DnsSettings;
 
 /** The TXT records of a zone, each added and removed by its value, so that others of the same name stay. Each call blocks. */
 public interface ZoneTexts {
-    /** One record. */
+    /** One TXT record. */
     record Text(String name, String value) {}
 
-    /** The zone of those settings. */
+    /** Returns the TXT records of the zone that the settings describe. */
     static ZoneTexts of(DnsSettings settings, Map<String, String> environment, HttpCaller web) {
         return switch (settings.provider()) {
             case DnsSettings.Cloudflare cloudflare ->
@@ -25,9 +25,12 @@ public interface ZoneTexts {
 
     void add(Text text) throws ZoneException, InterruptedException;
 
-    /** Does nothing if the record is not there. */
+    /** Removes a TXT record. Does nothing if it does not exist. */
     void remove(Text text) throws ZoneException, InterruptedException;
 
-    /** The names or addresses of the servers that answer the public for that name; none if the provider does not tell. */
+    /**
+     * Returns the names or addresses of the public name servers for a name. The list is empty if the provider does not
+     * say.
+     */
     List<String> nameServers(String name) throws InterruptedException;
 }

@@ -15,28 +15,29 @@ import org.bolabaden.outrider.dns.ZoneRecord;
 
 /** Reads the zone, changes it, and reads it again, until there is nothing to change. */
 record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted, Planning planning, Witness witness) {
-    // Announce, withdraw, look; and some more, for nodes that get in each other's way.
+    // Three readings are normal: before announcing, before withdrawing, and to confirm. The rest is for nodes that
+    // conflict.
     private static final int MOST_READINGS = 10;
 
-    /** Says what to change. */
+    /** Computes the changes from the desired and the observed records. */
     interface Planning {
         List<SetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed);
     }
 
-    /** Is told what happens, as it happens. */
+    /** A listener that is told of each step of a zone update as it happens. */
     interface Witness {
-        /** The zone was read, and this is planned. */
+        /** Called after the zone was read, with the resulting plans. */
         void read(List<DnsStatus.OfSet> sets);
 
-        /** A change was made. */
+        /** Called after a change was made to the zone. */
         void made(Change change);
     }
 
     /**
-     * Brings the zone to what is wanted, as far as the rules let it.
+     * Brings the zone to the desired state, as far as the ownership rules allow.
      *
      * @return the plan of the last reading, which has no changes
-     * @throws InterruptedException when the thread is to end
+     * @throws InterruptedException when the thread is asked to stop
      */
     List<DnsStatus.OfSet> run() throws ZoneException, InterruptedException {
         Optional<ZoneException> conflict = Optional.empty();
@@ -57,7 +58,7 @@ record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted
                 "the zone is changed by somebody else all the time, expected to find it at rest"));
     }
 
-    /** The zone as it is, and what is planned for it; nothing is changed. */
+    /** Reads the zone and plans its changes, without making them. */
     static List<DnsStatus.OfSet> look(Zone zone, List<String> names, DesiredRecords wanted, Planning planning)
             throws ZoneException, InterruptedException {
         List<ZoneRecord> observed = zone.records(names);
@@ -79,7 +80,7 @@ record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted
                 .toList();
     }
 
-    /** Makes them; a name that is not as it was read is left for the next reading. */
+    /** Applies the changes. A name that has changed since it was read is left for the next reading. */
     private Optional<ZoneException> apply(List<Change> changes) throws ZoneException, InterruptedException {
         Optional<ZoneException> conflict = Optional.empty();
         Set<String> changed = new HashSet<>();

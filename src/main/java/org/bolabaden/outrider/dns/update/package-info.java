@@ -1,7 +1,8 @@
 /**
- * Keeps this node's public records: {@link org.bolabaden.outrider.dns.update.PublicRecords} is its thread, a {@link
- * org.bolabaden.outrider.dns.update.Zone} speaks to a provider. Nothing is kept on the disk: what is ours is found in the zone.
- * It must never be called on an event loop, and no token or key may leave it but in a request.
+ * Maintains this node's public DNS records. {@link org.bolabaden.outrider.dns.update.PublicRecords} is the stage, and a
+ * {@link org.bolabaden.outrider.dns.update.Zone} talks to a provider. Nothing is saved on disk, because the zone shows
+ * which records are this node's. This package must never be called on an event loop, and a token or key may leave it
+ * only in a request.
  */
 @NullMarked
 package org.bolabaden.outrider.dns.update;

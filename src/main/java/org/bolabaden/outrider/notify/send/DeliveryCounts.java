@@ -4,7 +4,10 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 
-/** {@code outrider_notifications_total{receiver,result}}: attempts that succeeded or failed, and events that were dropped. */
+/**
+ * {@code outrider_notifications_total{receiver,result}}: attempts that succeeded or failed, and events that were
+ * dropped.
+ */
 public record DeliveryCounts(MeterRegistry meters) {
     private static final List<String> RESULTS = List.of("success", "failure", "dropped");
 
