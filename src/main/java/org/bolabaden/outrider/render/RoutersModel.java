@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param tlsOptions the entry point's TLS options, which its routers repeat; empty if there are none
  * @param layers takes the place of {@code own} for a rate limit; null if there is one layer
  * @param refusal keeps labels from its guarded paths; null if it has none
+ * @param twinEntryPoint where each router has a twin with TLS; empty if there are no twins
  */
 @RegisterForReflection
 public record RoutersModel(
@@ -29,7 +30,8 @@ public record RoutersModel(
         List<ServiceRouter> own,
         String tlsOptions,
         @Nullable RateLayer layers,
-        @Nullable PathRefusal refusal)
+        @Nullable PathRefusal refusal,
+        String twinEntryPoint)
         implements ModelPart {
     public RoutersModel {
         middlewares = List.copyOf(middlewares);
@@ -40,6 +42,11 @@ public record RoutersModel(
         return layers == null ? own : layers.parents();
     }
 
+    /** What is added to a router's name: nothing for the router itself, and a suffix for its twin if it has one. */
+    public List<String> suffixes() {
+        return twinEntryPoint.isEmpty() ? List.of("") : List.of("", ":https");
+    }
+
     /** Returns true if the parent with the rate limit takes the requests for {@code directHost} too. */
     public boolean countsDirect() {
         return layers != null && !layers.directRule().isEmpty();
@@ -47,6 +54,16 @@ public record RoutersModel(
 
     static RoutersModel alone(List<String> hosts) {
         return new RoutersModel(
-                true, true, true, 0, TraefikRouters.OfService.ALONE.rule(hosts), List.of(), List.of(), "", null, null);
+                true,
+                true,
+                true,
+                0,
+                TraefikRouters.OfService.ALONE.rule(hosts),
+                List.of(),
+                List.of(),
+                "",
+                null,
+                null,
+                "");
     }
 }

@@ -34,7 +34,8 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
                 RateLayer.of(service, own, planned, direct ? directHost : "")
                         .filter(any -> hasChildRouters())
                         .orElse(null),
-                refusal(service, planned).orElse(null));
+                refusal(service, planned).orElse(null),
+                routers.twins().getOrDefault(service.name(), ""));
     }
 
     /**

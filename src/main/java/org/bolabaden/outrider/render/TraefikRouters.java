@@ -21,6 +21,7 @@ import org.bolabaden.outrider.registry.TraefikVersion;
  * @param services the plan for each service, by name; a missing service has no user's router beside it
  * @param guarded tells whether a router of the user's guards a host
  * @param entryPoints all entry points, if a router that names none would not listen at all of them; else none
+ * @param twins for each service whose routers need twins with TLS, the entry point of these
  */
 public record TraefikRouters(
         Optional<TraefikVersion> version,
@@ -29,16 +30,18 @@ public record TraefikRouters(
         int lowestOfUser,
         Map<ServiceName, OfService> services,
         Predicate<String> guarded,
-        List<String> entryPoints) {
+        List<String> entryPoints,
+        Map<ServiceName, String> twins) {
     /** The priority of a guarded path's routers. It is the highest that a Traefik for 32 bits accepts. */
     public static final int ABOVE_LABELS = Integer.MAX_VALUE - 1_000;
 
     /** The default plan: the user has no routers, and Traefik's version is unknown. */
-    public static final TraefikRouters ALONE =
-            new TraefikRouters(Optional.empty(), true, true, Integer.MAX_VALUE, Map.of(), host -> false, List.of());
+    public static final TraefikRouters ALONE = new TraefikRouters(
+            Optional.empty(), true, true, Integer.MAX_VALUE, Map.of(), host -> false, List.of(), Map.of());
 
     public TraefikRouters {
         services = Map.copyOf(services);
+        twins = Map.copyOf(twins);
     }
 
     /** Returns the plan for one service's routers. */

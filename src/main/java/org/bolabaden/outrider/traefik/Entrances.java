@@ -19,9 +19,15 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  * @param unknownKeys the keys of that entry point's {@code http.tls} that Outrider does not know
  * @param harmless the full names of the TLS options that certainly ask for no client certificate
  * @param names all entry points, if a router that names none would not listen at all of them; else none
+ * @param door where Outrider's routers need twins with TLS; empty if they need none, or if that is not known
  */
-record Entrances(Optional<String> options, List<String> unknownKeys, Set<String> harmless, List<String> names) {
-    static final Entrances UNKNOWN = new Entrances(Optional.empty(), List.of(), Set.of(), List.of());
+record Entrances(
+        Optional<String> options,
+        List<String> unknownKeys,
+        Set<String> harmless,
+        List<String> names,
+        Optional<HttpsDoor> door) {
+    static final Entrances UNKNOWN = new Entrances(Optional.empty(), List.of(), Set.of(), List.of(), Optional.empty());
 
     static Entrances of(TraefikConfig config, NodeSettings.Traefik settings) {
         Optional<EntryPoint> secure = settings.httpsEntryPoint().map(config.entryPoints()::get);
@@ -40,12 +46,13 @@ record Entrances(Optional<String> options, List<String> unknownKeys, Set<String>
                         .collect(Collectors.toSet()),
                 all.stream().anyMatch(EntryPoint::asDefault)
                         ? all.stream().map(EntryPoint::name).toList()
-                        : List.of());
+                        : List.of(),
+                HttpsDoor.of(config, settings));
     }
 
     /** Returns a copy with the TLS options that the entry point had when Traefik last answered. */
     Entrances remembering(Optional<String> before) {
-        return new Entrances(before, unknownKeys, harmless, names);
+        return new Entrances(before, unknownKeys, harmless, names, door);
     }
 
     /**

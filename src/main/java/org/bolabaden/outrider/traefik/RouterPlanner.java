@@ -118,9 +118,21 @@ final class RouterPlanner {
                                 .orElse(Integer.MAX_VALUE),
                         routers,
                         planner::isGuarded,
-                        existing.entrances().names()),
+                        existing.entrances().names(),
+                        twins(services, existing)),
                 planner.notes,
                 List.copyOf(planner.remembered.values()));
+    }
+
+    private static Map<ServiceName, String> twins(Collection<Service> services, ExistingTraefik existing) {
+        return existing.entrances()
+                .door()
+                .map(door -> services.stream()
+                        .filter(service -> service.section() == Section.HTTP
+                                && service.route().isEmpty())
+                        .filter(door::isFreeFor)
+                        .collect(Collectors.toMap(Service::name, any -> door.entryPoint())))
+                .orElse(Map.of());
     }
 
     private void index(ForeignRouter router) {

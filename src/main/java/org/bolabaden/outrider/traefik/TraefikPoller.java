@@ -38,6 +38,7 @@ public final class TraefikPoller implements Stage {
     private final ApiHealth health;
     private final TraefikReader reader;
     private final TlsChallengeCache tlsChallenge = new TlsChallengeCache();
+    private final HttpsDoorSearch door = new HttpsDoorSearch();
     private final Worker worker;
     private final AllRouters allRouters = new AllRouters(this::wakeUp);
     private volatile Planning planner = (snapshot, pending) -> {};
@@ -157,7 +158,11 @@ public final class TraefikPoller implements Stage {
         } else {
             health.clear();
         }
-        planner.take(reader.snapshot(), false);
+        TraefikSnapshot snapshot = door.complete(reader.snapshot(), now);
+        planner.take(snapshot, door.isPending());
+        if (door.isPending()) {
+            return BETWEEN_LOOKS;
+        }
         // A silent Traefik is polled more often, because a restart takes only a second or two.
         return health.isUnanswered() ? PACE : SLOW;
     }

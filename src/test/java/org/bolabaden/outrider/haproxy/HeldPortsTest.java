@@ -106,7 +106,7 @@ class HeldPortsTest {
                 new PoolModel("peers", true, List.of()),
                 null,
                 "",
-                new RoutersModel(true, true, true, 0, "", List.of(), List.of(), "", null, null),
+                new RoutersModel(true, true, true, 0, "", List.of(), List.of(), "", null, null, ""),
                 SiteModel.PLAIN);
     }
 

@@ -1,0 +1,62 @@
+package org.bolabaden.outrider.traefik;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.CertificatePlaces;
+import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.registry.NodeSettings;
+
+/**
+ * Looks for the {@link HttpsDoor} of a Traefik that has certificates, while watcher.yaml names neither an entry point nor a way to the API.
+ * It finds the API as discovery does. The user did not ask for that, so a failure is no fault, and the answer counts only if it shows such
+ * a door. Not thread-safe.
+ */
+final class HttpsDoorSearch {
+    private final TraefikReader reader = new TraefikReader(new ApiHealth(event -> {}));
+    private boolean pending;
+
+    /** Returns what the API shows if that has such a door, else the snapshot that was given. */
+    TraefikSnapshot complete(TraefikSnapshot known, Configuration now) {
+        NodeSettings settings = now.settings();
+        pending = false;
+        if (!HttpsDoor.isUnnamed(settings.traefik())
+                || TraefikApi.address(settings.traefik()).isPresent()
+                || !hasCertificates(settings)) {
+            return known;
+        }
+        reader.read(settings, Optional.of(TraefikPoller.edge(now)), false);
+        pending = reader.isPending();
+        TraefikSnapshot found = reader.snapshot();
+        return found.running()
+                .flatMap(running -> HttpsDoor.of(running, settings.traefik()))
+                .map(any -> found)
+                .orElse(known);
+    }
+
+    /** Returns true if the API is expected to answer in a moment. */
+    boolean isPending() {
+        return pending;
+    }
+
+    private static boolean hasCertificates(NodeSettings settings) {
+        Stream<Path> ofFleet = ProviderFiles.rendered(settings.templates()).stream()
+                .map(rendered -> rendered.resolveSibling(CertificatePlaces.TRAEFIK_FILE));
+        return Stream.concat(ofFleet, ProviderFiles.ofOthers(settings.templates()).stream())
+                .anyMatch(HttpsDoorSearch::namesCertificate);
+    }
+
+    private static boolean namesCertificate(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                    .toLowerCase(Locale.ROOT)
+                    .contains("certfile");
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+}
