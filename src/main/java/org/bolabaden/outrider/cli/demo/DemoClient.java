@@ -30,15 +30,15 @@ final class DemoClient {
     }
 
     /** One round; the text when it went another way than the last one, else nothing. */
-    String round() {
+    String round(List<String> hosts) {
         failed = false;
         List<String> lines = new ArrayList<>();
-        for (DemoService service : List.of(DemoService.SITE, DemoService.DOZZLE)) {
+        for (String host : hosts) {
             List<String> cells = new ArrayList<>();
             for (DemoNode node : nodes) {
-                cells.add("%-22s".formatted("via " + node.name() + ": " + answers(node, service)));
+                cells.add("%-22s".formatted("via " + node.name() + ": " + answers(node, host)));
             }
-            lines.add("    %-13s %s".formatted(service.name(), String.join("  ", cells)));
+            lines.add("    %-13s %s".formatted(host, String.join("  ", cells).stripTrailing()));
         }
         if (failed && last.isEmpty() && ++rounds < ROUNDS_OF_A_START) {
             return "";
@@ -49,17 +49,17 @@ final class DemoClient {
         return news;
     }
 
-    private String answers(DemoNode node, DemoService service) {
+    private String answers(DemoNode node, String host) {
         Map<String, Integer> counts = new TreeMap<>();
         for (int i = 0; i < REQUESTS; i++) {
-            counts.merge(ask(node, service), 1, Integer::sum);
+            counts.merge(ask(node, host), 1, Integer::sum);
         }
         return String.join(" ", counts.keySet());
     }
 
     // The answer's last line is the name of the node that gave it.
-    private String ask(DemoNode node, DemoService service) {
-        String request = "GET / HTTP/1.1\r\nHost: " + service.name() + "\r\nConnection: close\r\n\r\n";
+    private String ask(DemoNode node, String host) {
+        String request = "GET / HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(node.address(), DemoNode.EDGE_PORT), TIMEOUT_MS);
             socket.setSoTimeout(TIMEOUT_MS);

@@ -1,26 +1,78 @@
 package org.bolabaden.outrider.cli.demo;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One of the demo's nodes.
  *
- * @param name what the registry calls it
- * @param address its loopback address
+ * @param number from 1 to 3
  * @param directory its configuration directory
- * @param services which of the demo's services run on it
  */
-record DemoNode(String name, String address, Path directory, List<DemoService> services) {
+record DemoNode(int number, Path directory) {
     static final int EDGE_PORT = 8000;
     static final int API_PORT = 9180;
-    static final int ECHO_PORT = 7000;
+    // Long enough to watch the failover.
+    private static final Duration BACKEND_BACK_AFTER = Duration.ofSeconds(8);
+    private static final Duration DAEMON_BACK_AFTER = Duration.ofSeconds(3);
 
-    String api() {
-        return address + ":" + API_PORT;
+    static List<DemoNode> three(Path directory) {
+        return Stream.of(1, 2, 3)
+                .map(number -> new DemoNode(number, directory.resolve("node" + number)))
+                .toList();
     }
 
-    Path socket() {
-        return directory.resolve("haproxy.sock");
+    /** The beginning of the services.yaml that all of these nodes read. */
+    static String registry(List<DemoNode> nodes) {
+        return nodes.stream()
+                .map(node -> "  %s: {address: %s}\n".formatted(node.name(), node.address()))
+                .collect(Collectors.joining("", "version: 1\nnodes:\n", ""));
+    }
+
+    String name() {
+        return "node" + number;
+    }
+
+    String address() {
+        return "127.0.1." + number;
+    }
+
+    String api() {
+        return address() + ":" + API_PORT;
+    }
+
+    /** The lines of its watcher.yaml that do not depend on the proxy. */
+    String watcher() {
+        return """
+                node: %s
+                source: ../services.yaml
+                state_dir: state
+                api: {listen: "%s"}
+                """.formatted(name(), api());
+    }
+
+    /** What the demo calls a process of this node. */
+    String job(String what) {
+        return what + "@" + name();
+    }
+
+    DemoProcesses.Job outrider() {
+        return daemon("outrider", OwnCommand.with("run", "--config", directory.toString()));
+    }
+
+    DemoProcesses.Job daemon(String what, List<String> command) {
+        return new DemoProcesses.Job(job(what), command, directory.resolve(what + ".log"), DAEMON_BACK_AFTER);
+    }
+
+    /** A server that answers with this node's name. */
+    DemoProcesses.Job backend(String what, String address, int port) {
+        return new DemoProcesses.Job(
+                job(what),
+                OwnCommand.with("demo-backend", "--address=" + address, "--port=" + port, "--name=" + name()),
+                directory.resolve(what + ".log"),
+                BACKEND_BACK_AFTER);
     }
 }

@@ -4,10 +4,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -16,8 +15,9 @@ final class DemoProcesses implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private final Consumer<String> say;
-    private final Map<String, Process> processes = new ConcurrentHashMap<>();
-    private volatile boolean stopping;
+    // Both are guarded by this.
+    private final Map<String, Process> processes = new HashMap<>();
+    private boolean stopping;
 
     /**
      * A process to keep alive.
@@ -33,7 +33,16 @@ final class DemoProcesses implements AutoCloseable {
         this.say = say;
     }
 
-    void start(Job job) throws IOException {
+    /** Tells the user. */
+    void say(String text) {
+        say.accept(text);
+    }
+
+    /** Starts nothing once the demo is stopping. */
+    synchronized void start(Job job) throws IOException {
+        if (stopping) {
+            return;
+        }
         Process process = new ProcessBuilder(job.command())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(job.log().toFile()))
@@ -43,38 +52,60 @@ final class DemoProcesses implements AutoCloseable {
         Thread.ofVirtual().name("demo-" + job.name()).start(() -> watchOver(job, process));
     }
 
+    /** Ends the job of that name for good. */
+    synchronized void stop(String name) {
+        Process process = processes.remove(name);
+        if (process != null) {
+            process.destroyForcibly();
+        }
+    }
+
     private void watchOver(Job job, Process process) {
         try {
             process.waitFor();
-            if (stopping) {
-                return;
-            }
-            say.accept("%s (pid %d) died; it is started again in %d s"
-                    .formatted(job.name(), process.pid(), job.restartAfter().toSeconds()));
-            Thread.sleep(job.restartAfter());
-            if (!stopping) {
-                start(job);
-                say.accept("%s is back (pid %d)".formatted(job.name(), pid(job.name())));
+            if (isWanted(job, process)) {
+                say("%s (pid %d) died; it is started again in %d s"
+                        .formatted(job.name(), process.pid(), job.restartAfter().toSeconds()));
+                Thread.sleep(job.restartAfter());
+                restart(job, process);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } catch (IOException failed) {
-            say.accept("%s cannot be started again: %s".formatted(job.name(), failed.getMessage()));
+            say("%s cannot be started again: %s".formatted(job.name(), failed.getMessage()));
         }
     }
 
+    private synchronized void restart(Job job, Process dead) throws IOException {
+        if (isWanted(job, dead)) {
+            start(job);
+            say("%s is back (pid %d)".formatted(job.name(), pid(job.name())));
+        }
+    }
+
+    private synchronized boolean isWanted(Job job, Process process) {
+        return !stopping && process.equals(processes.get(job.name()));
+    }
+
     /** The process id of the job of that name; 0: there is none. */
-    long pid(String name) {
+    synchronized long pid(String name) {
         Process process = processes.get(name);
         return process == null ? 0 : process.pid();
     }
 
+    synchronized boolean hasStarted() {
+        return !processes.isEmpty();
+    }
+
+    synchronized boolean isStopping() {
+        return stopping;
+    }
+
     @Override
-    public void close() {
+    public synchronized void close() {
         stopping = true;
-        List<Process> all = new ArrayList<>(processes.values());
-        all.forEach(Process::destroy);
-        for (Process process : all) {
+        processes.values().forEach(Process::destroy);
+        for (Process process : processes.values()) {
             try {
                 if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
                     process.destroyForcibly();

@@ -1,6 +1,6 @@
 /**
- * The demonstration: three nodes on loopback addresses of this machine, each with a real HAProxy, a sidecar and backends,
- * all started, watched over and stopped by one command.
+ * The demonstration: three nodes on loopback addresses of this machine, each with a real Traefik or HAProxy, a sidecar and backends.
+ * One command starts, supervises and stops all of them.
  */
 @NullMarked
 package org.bolabaden.outrider.cli.demo;
