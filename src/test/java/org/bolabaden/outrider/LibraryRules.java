@@ -43,7 +43,8 @@ abstract class LibraryRules {
         assertThat(paths()).anyMatch(path -> path.startsWith("/api/v1")).contains("/metrics");
         assertThat(usersOf("io.vertx.ext.web.Route")).isEmpty();
         // The demo's backends stand in for a user's servers, and one more server for Docker's API.
-        assertThat(usersOf("com.sun.net.httpserver.HttpServer")).isSubsetOf("cli.DemoBackendCommand", "cli.demo.DockerStandIn");
+        assertThat(usersOf("com.sun.net.httpserver.HttpServer"))
+                .isSubsetOf("cli.DemoBackendCommand", "cli.demo.DockerStandIn");
     }
 
     @Test

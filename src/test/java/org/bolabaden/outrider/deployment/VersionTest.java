@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class VersionTest {
     private static final String NUMBER = "(\\d+\\.\\d+\\.\\d+)";
     // An image's tag, a package's or an archive's name, and the label of an image.
-    private static final Pattern NAMED = Pattern.compile("(?:\\boutrider(?:-edge|-deploy)?[:_-]|ARG VERSION=)" + NUMBER);
+    private static final Pattern NAMED =
+            Pattern.compile("(?:\\boutrider(?:-edge|-deploy)?[:_-]|ARG VERSION=)" + NUMBER);
     private static final List<String> PLACES =
             List.of("README.md", "docs", "helm-free-deploy", "src/main/docker", "src/main/deb", ".ci", ".github");
 

@@ -33,7 +33,8 @@ class WorkflowsTest {
     private static void passes(Path directory, String... command) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             Debian.succeed(
-                    120, Stream.concat(Stream.of(command), files.map(Path::toString)).toArray(String[]::new));
+                    120,
+                    Stream.concat(Stream.of(command), files.map(Path::toString)).toArray(String[]::new));
         }
     }
 

@@ -32,7 +32,9 @@ class ReleaseOfATag {
     @Timeout(value = 90, unit = TimeUnit.MINUTES)
     void aTagGivesImagesForBothArchitecturesAndARelease() throws IOException {
         Debian.needRoot();
-        Files.copy(Debian.executable(), Files.createDirectory(directory.resolve("builder")).resolve("outrider"));
+        Files.copy(
+                Debian.executable(),
+                Files.createDirectory(directory.resolve("builder")).resolve("outrider"));
         try (ReleaseHost github = new ReleaseHost(directory)) {
             host = github;
             host.start();
@@ -111,7 +113,8 @@ class ReleaseOfATag {
         List<String> requests = Files.readAllLines(host.published().resolve("requests"));
         String[] created = requests.getFirst().split(" ", 3);
         JsonNode release = JSON.readTree(created[2]);
-        String section = Files.readString(host.checkout().resolve("CHANGELOG.md")).split("(?m)^## .*\n", 3)[1];
+        String section =
+                Files.readString(host.checkout().resolve("CHANGELOG.md")).split("(?m)^## .*\n", 3)[1];
 
         assertThat(created[1]).isEqualTo("/repos/Example/Outrider/releases");
         assertThat(release.path("tag_name").asText()).isEqualTo("v" + version);

@@ -42,7 +42,9 @@ public final class Demo {
 
     /** Runs it to its end; false when it cannot start, with the reason printed. */
     public boolean run() throws IOException, InterruptedException {
-        Path directory = (wanted == null ? Files.createTempDirectory("outrider-demo-") : Files.createDirectories(wanted))
+        Path directory = (wanted == null
+                        ? Files.createTempDirectory("outrider-demo-")
+                        : Files.createDirectories(wanted))
                 .toAbsolutePath();
         DemoProcesses processes = new DemoProcesses(this::say);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> end(processes, directory)));
@@ -65,7 +67,8 @@ public final class Demo {
             return fleet(proxy, directory, nodes);
         }
         return fleet(DemoProxy.traefik, directory, nodes).or(() -> {
-            out.println("demo: without Traefik it cannot show containers' labels, and shows HAProxy with services.yaml");
+            out.println(
+                    "demo: without Traefik it cannot show containers' labels, and shows HAProxy with services.yaml");
             return fleet(DemoProxy.haproxy, directory, nodes);
         });
     }

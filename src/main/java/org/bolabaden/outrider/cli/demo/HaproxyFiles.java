@@ -22,7 +22,8 @@ final class HaproxyFiles {
     }
 
     private static String services(List<DemoNode> nodes) {
-        StringBuilder yaml = new StringBuilder("# The one file that all three nodes read. Edit it while the demo runs.\n");
+        StringBuilder yaml =
+                new StringBuilder("# The one file that all three nodes read. Edit it while the demo runs.\n");
         yaml.append(DemoNode.registry(nodes)).append("http:\n");
         append(yaml, DemoService.SITE, "check: {path: /_healthz, expect: {status: 200, body: ok}}", nodes);
         append(yaml, DemoService.DOZZLE, "check: {path: /_healthz}", nodes);

@@ -9,14 +9,16 @@ import java.util.List;
 final class TraefikFiles {
     static final int TRAEFIK_API_PORT = 8001;
     /** The applications of each node at the start. */
-    private static final List<List<String>> APPLICATIONS = List.of(List.of("demo", "wiki"), List.of("demo"), List.of("dozzle"));
+    private static final List<List<String>> APPLICATIONS =
+            List.of(List.of("demo", "wiki"), List.of("demo"), List.of("dozzle"));
 
     private TraefikFiles() {}
 
     static void writeRegistry(Path directory, List<DemoNode> nodes) throws IOException {
         Files.writeString(
                 directory.resolve("services.yaml"),
-                "# Only the nodes. The services come from the labels in node*/containers.\n" + DemoNode.registry(nodes));
+                "# Only the nodes. The services come from the labels in node*/containers.\n"
+                        + DemoNode.registry(nodes));
     }
 
     static void writeLabels(DemoNode node) throws IOException {
@@ -31,7 +33,9 @@ final class TraefikFiles {
     }
 
     static void writeWatcher(DemoNode node) throws IOException {
-        Files.writeString(node.directory().resolve("watcher.yaml"), node.watcher() + """
+        Files.writeString(
+                node.directory().resolve("watcher.yaml"),
+                node.watcher() + """
                 discovery: {traefik: "http://%1$s:%2$d", edge: "http://%1$s:%3$d"}
                 templates: [{input: "builtin:traefik-http", output: dynamic/outrider.yaml}]
                 """.formatted(node.address(), TRAEFIK_API_PORT, DemoNode.EDGE_PORT));
@@ -51,6 +55,11 @@ final class TraefikFiles {
                 entryPoints:
                   web: {address: "%1$s:%2$d", forwardedHeaders: {trustedIPs: [127.0.0.0/8]}}
                   traefik: {address: "%1$s:%3$d"}
-                """.formatted(node.address(), DemoNode.EDGE_PORT, TRAEFIK_API_PORT, docker, dynamic.toString().replace("'", "''")));
+                """.formatted(
+                        node.address(),
+                        DemoNode.EDGE_PORT,
+                        TRAEFIK_API_PORT,
+                        docker,
+                        dynamic.toString().replace("'", "''")));
     }
 }
