@@ -12,7 +12,7 @@ final class AskedService {
     private AskedService() {}
 
     /**
-     * The service of that name, or else the one that gets such a request.
+     * Returns the service with this name, or else the one that would get a request for this host and path.
      *
      * @throws NotFoundException if there is none; its message names the router that gets the request instead
      */

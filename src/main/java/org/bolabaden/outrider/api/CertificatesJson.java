@@ -57,7 +57,7 @@ public final class CertificatesJson {
     public record Issued(
             String fingerprint, Instant notBefore, Instant notAfter, boolean valid, String origin, String by) {}
 
-    /** An order that failed. */
+    /** A certificate order that failed, with its reason and remedy. */
     public record OrderFailure(String node, Instant at, String reason, String remedy) {}
 
     /** A certificate that this node's proxy presents for the listed hosts. */

@@ -84,7 +84,7 @@ public final class StatusJson {
     public record HaproxyStatus(boolean configured, boolean up, Optional<Long> pid, Optional<String> version) {}
 
     /**
-     * A rendered file.
+     * The state of a file that Outrider renders for a proxy.
      *
      * @param output its path
      * @param template what it is rendered from

@@ -20,7 +20,10 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Stage;
 
-/** Keeps the certificates of the fleet on this node while {@code certificates:} is set. Without it, the stage has no thread. */
+/**
+ * Keeps the certificates of the fleet on this node while {@code certificates:} is set. Without it, the stage has no
+ * thread.
+ */
 public final class CertificateStage implements Stage, FleetCertificates, CauseSource {
     private final CertificateKeeper.Surroundings context;
     private volatile Optional<Running> running = Optional.empty();

@@ -10,8 +10,8 @@ import java.util.List;
 import org.bolabaden.outrider.files.Sha256;
 
 /**
- * A certificate with its chain and its private key, checked to belong together. Immutable. It is no record, so that neither
- * {@code toString} nor a JSON mapper can show the key.
+ * A certificate with its chain and its private key, checked to belong together. Immutable. It is no record, so that
+ * neither {@code toString} nor a JSON mapper can show the key.
  */
 public final class KeyedCertificate {
     private static final int PEM_LINE = 64;

@@ -28,7 +28,7 @@ public final class NewestValid {
 
     private NewestValid() {}
 
-    /** The order in which the better certificate is the greater one. */
+    /** Returns a comparator by which the better certificate is the greater one. */
     public static Comparator<CertificateFacts> at(Instant now) {
         return Comparator.comparing((CertificateFacts one) -> validity(one, now))
                 .thenComparing(CertificateFacts::notBefore)

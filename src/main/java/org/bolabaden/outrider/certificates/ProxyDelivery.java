@@ -15,8 +15,8 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * Gives the proxies their certificates: when these change, when HAProxy has a new worker, and twice a minute in case a file was removed.
- * Not thread-safe.
+ * Gives the proxies their certificates: when these change, when HAProxy has a new worker, and twice a minute in case a
+ * file was removed. Not thread-safe.
  */
 final class ProxyDelivery {
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(30);

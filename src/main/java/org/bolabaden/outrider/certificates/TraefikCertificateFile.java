@@ -10,8 +10,8 @@ import java.util.Set;
 import org.bolabaden.outrider.process.SocketOwners;
 
 /**
- * Traefik's file of certificates. It holds PEM text and no paths, because Traefik may see no other directory, and does not notice a
- * file that is replaced behind an unchanged path.
+ * Traefik's file of certificates. It holds PEM text and no paths, because Traefik may see no other directory, and does
+ * not notice a file that is replaced behind an unchanged path.
  */
 final class TraefikCertificateFile {
     private static final int INDENT = 8;

@@ -17,7 +17,7 @@ public record OwnerTag(Optional<String> node, boolean leaving) {
 
     private static final Pattern TEXT = Pattern.compile("outrider node=(\\S+)( leaving)?(?:\\s.*)?");
 
-    /** The mark of a node's record. */
+    /** Returns the owner tag for a record of the given node. */
     public static OwnerTag of(String node) {
         return new OwnerTag(Optional.of(node), false);
     }

@@ -11,7 +11,7 @@ public interface MetricsWriter {
     enum MetricType {
         COUNTER("counter"),
         GAUGE("gauge"),
-        /** A sum and a count, as {@code NAME_sum} and {@code NAME_count}. */
+        /** A Prometheus summary of a sum and a count, written as {@code NAME_sum} and {@code NAME_count}. */
         SUMMARY("summary");
 
         private final String word;

@@ -13,7 +13,7 @@ import java.util.Enumeration;
 public class SharedCollectors extends CollectorRegistry {
     private volatile Runnable refresh = () -> {};
 
-    /** Has these meters sampled before every read, on the reader's thread. */
+    /** Makes the registry refresh these meters before every read, on the reader's thread. */
     public void sample(SampledMeters meters) {
         refresh = meters::refresh;
     }

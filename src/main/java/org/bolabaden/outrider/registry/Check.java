@@ -151,7 +151,8 @@ public sealed interface Check {
                 if (!METHOD.matcher(method).matches()) {
                     throw new IllegalArgumentException("not an HTTP method: '" + method + "' (for example GET)");
                 }
-                // Only visible ASCII: a space or a line break would write a second request line.
+                // A request path may have only visible ASCII, because a space or a line break would begin a second
+                // request line.
                 if (!PATH.matcher(path).matches()) {
                     throw new IllegalArgumentException(
                             "not a request path: '" + path + "' (it starts with '/' and has no spaces)");
@@ -296,7 +297,7 @@ public sealed interface Check {
                 this.comparable = comparable;
             }
 
-            /** Whether a record is one plain value: an address, a name or a text. */
+            /** Returns whether a DNS record of this type is one plain value: an address, a name or a text. */
             public boolean comparable() {
                 return comparable;
             }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * stricter.
  */
 public enum Copies {
-    /** The labels say nothing. The copies are a pool, and the operator is told so. */
+    /** The labels do not say how to use the copies. They form a pool, and the operator is told so. */
     UNSAID,
     /**
      * Each node with a copy serves its clients from that copy. Nodes without one spread their clients over all copies.

@@ -58,7 +58,7 @@ public final class Hops {
         return headers;
     }
 
-    /** The value of {@link #LIST} after these address ranges were applied. */
+    /** Returns the value of {@link #LIST} that says that these allowed address ranges were applied. */
     public static String list(List<String> allowed) {
         return String.join(",", allowed);
     }

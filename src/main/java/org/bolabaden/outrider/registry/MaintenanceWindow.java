@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param reason the window's purpose, in the user's words
  */
 public record MaintenanceWindow(Timing timing, Mode mode, Optional<String> reason) {
-    /** What a window does. */
+    /** What a maintenance window does while it is open. */
     public enum Mode {
         /** Mutes events; backends are judged and serve as always. */
         MUTE,
@@ -54,7 +54,7 @@ public record MaintenanceWindow(Timing timing, Mode mode, Optional<String> reaso
         }
     }
 
-    /** When a window is open. */
+    /** When a maintenance window is open. */
     public sealed interface Timing {
         /**
          * Returns occurrences near the given instant, in order. They include all that are open then, and the next one.

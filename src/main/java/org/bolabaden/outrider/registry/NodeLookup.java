@@ -17,12 +17,13 @@ import java.util.stream.Stream;
  * <p>A host names a node when it equals the name or the address of an entry of {@code nodes:}. The host of a URL also
  * names the node that it is a subdomain of, since a node's edge answers for its own subdomains; the longest name wins.
  *
- * <p>A short name and a full one are the same node where only one can be meant: {@code node1} is {@code
- * node1.bolabaden.org} unless there is a {@code node1.example.org} too. So a machine whose host name is short finds
- * itself in a registry of full names.
+ * <p>A short name and a full one are the same node where only one can be meant: {@code node1} is
+ * {@code node1.bolabaden.org} unless there is a {@code node1.example.org} too. So a machine whose host name is short
+ * finds itself in a registry of full names.
  *
- * <p>{@code localhost}, {@code 0.0.0.0} and the addresses of this machine are this node, unless an entry of {@code nodes:} has them: test
- * fleets give each node a loopback address of its own. Any other host is a node of its own. Case does not count.
+ * <p>{@code localhost}, {@code 0.0.0.0} and the addresses of this machine are this node, unless an entry of
+ * {@code nodes:} has them: test fleets give each node a loopback address of its own. Any other host is a node of its
+ * own. Case does not count.
  */
 public final class NodeLookup {
     // The names that always mean this machine. The last two are its names inside Docker and Podman containers.

@@ -56,7 +56,7 @@ public record Receiver(String name, Target target, Optional<Path> ca, Selection 
         }
     }
 
-    /** Where messages go. */
+    /** The destination of a receiver's notifications. */
     public sealed interface Target {
         /** Returns the key that selects this kind of target in watcher.yaml. */
         default String kind() {

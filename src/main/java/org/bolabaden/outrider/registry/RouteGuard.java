@@ -9,10 +9,9 @@ import org.bolabaden.outrider.observe.Worded;
 public enum RouteGuard implements Worded {
     NONE,
     /**
-     * A plugin, a middleware that Outrider does not know, or what an earlier release offers as guarded. It may be a
-     * login.
+     * The route has a plugin or an unknown middleware, or an earlier release offers it as guarded. It may be a login.
      */
     OTHER,
-    /** {@code basicAuth}, {@code digestAuth} or {@code forwardAuth}. */
+    /** The route has a login: {@code basicAuth}, {@code digestAuth} or {@code forwardAuth}. */
     LOGIN
 }

@@ -14,7 +14,7 @@ public record StatusRanges(List<Range> ranges) {
     private static final Pattern CLASS = Pattern.compile("\\s*([1-5])[xX]{2}\\s*");
     private static final Pattern PART = Pattern.compile("\\s*([0-9]{3})\\s*(?:-\\s*([0-9]{3})\\s*)?");
 
-    /** What counts as healthy when the registry does not say; the same as HAProxy's and Traefik's default. */
+    /** The status codes that pass if the registry sets none, which are also the default of HAProxy and Traefik. */
     public static final StatusRanges DEFAULT = new StatusRanges(List.of(new Range(200, 399)));
 
     /**
@@ -40,7 +40,7 @@ public record StatusRanges(List<Range> ranges) {
     }
 
     /**
-     * Reads the written form.
+     * Parses status codes as services.yaml writes them.
      *
      * @throws IllegalArgumentException when a part is neither a code nor a range
      */

@@ -28,7 +28,8 @@ public record TraefikVersion(int major, int minor, int patch) implements Compara
             .thenComparingInt(TraefikVersion::patch);
 
     /**
-     * Reads {@code 3.6}, {@code 3.6.23}, {@code v3.7.0-rc.1}; empty for anything else, such as a build's {@code dev}.
+     * Parses a version such as {@code 3.6}, {@code 3.6.23}, {@code v3.7.0-rc.1}. Returns empty for anything else, such
+     * as a build's {@code dev}.
      */
     public static Optional<TraefikVersion> parse(String text) {
         Matcher parts = PARTS.matcher(text);

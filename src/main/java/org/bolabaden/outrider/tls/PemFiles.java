@@ -45,7 +45,7 @@ public final class PemFiles {
     /** A file's metadata, which stays equal as long as the file is unchanged. */
     public record Stamp(FileTime modified, long size, Object key) {}
 
-    /** What a file was needed for. */
+    /** What a PEM file was needed for, which names the failure of a check that cannot read it. */
     public enum Purpose {
         AUTHORITIES("ca_unreadable"),
         CREDENTIALS("certificate_unreadable");

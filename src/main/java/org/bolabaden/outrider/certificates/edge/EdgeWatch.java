@@ -56,7 +56,10 @@ public final class EdgeWatch implements Stage, CauseSource {
     private volatile boolean decided;
     private volatile Found found;
 
-    /** The last view, and the names that have lacked the fleet's certificate for longer than the grace. */
+    /**
+     * The last view of the proxy's certificates, and the names that have lacked the fleet's certificate for longer than
+     * the grace period.
+     */
     private record Found(EdgeView view, Set<String> missing) {}
 
     public EdgeWatch(FleetCertificates fleet, EventSink events, InstantSource clock) {

@@ -6,7 +6,9 @@ import org.bolabaden.outrider.dns.update.TextPropagation;
 import org.bolabaden.outrider.dns.update.ZoneException;
 import org.bolabaden.outrider.dns.update.ZoneTexts;
 
-/** Answers DNS-01 with TXT records, each added and removed by its value: another node's record of the same name stays. */
+/**
+ * Answers DNS-01 with TXT records, each added and removed by its value: another node's record of the same name stays.
+ */
 final class DnsAnswers implements ChallengeAnswers {
     private static final String PREFIX = "_acme-challenge.";
 

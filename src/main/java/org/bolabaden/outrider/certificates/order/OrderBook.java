@@ -112,7 +112,7 @@ final class OrderBook {
         return needed;
     }
 
-    /** This node's turn for each set that it can order. */
+    /** Returns when it is this node's turn to order each set of names that it can prove. */
     synchronized Map<WantedSet, OrderTurn> turns(Instant now) {
         OrderReport own = report();
         Map<WantedSet, OrderTurn> turns = new LinkedHashMap<>();

@@ -8,7 +8,9 @@ final class OrderException extends Exception {
 
     /** How far a failed order got, which decides which nodes wait and for how long. */
     enum Kind {
-        /** The authority counted nothing: it was not reached, or not asked to validate. Another node may have more luck. */
+        /**
+         * The authority counted nothing: it was not reached, or not asked to validate. Another node may have more luck.
+         */
         LOCAL,
         /** The authority refused, or may have counted a failed validation. The whole fleet waits. */
         REFUSED,

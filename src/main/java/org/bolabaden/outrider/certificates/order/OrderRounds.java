@@ -42,7 +42,7 @@ final class OrderRounds {
         this.claimsChanged = claimsChanged;
     }
 
-    /** Does what is due, and returns the pause before the next round. */
+    /** Does the ordering work that is due, and returns the pause before the next round. */
     Duration round(OrderDesk desk, NodeSettings settings) throws InterruptedException {
         if (awaitsPeers(settings.peers().interval())) {
             return SECOND;

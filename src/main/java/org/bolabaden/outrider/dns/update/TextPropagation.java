@@ -36,7 +36,7 @@ public record TextPropagation(int port, Duration longest, Duration blind) {
         }
     }
 
-    /** Returns false if the server cannot be asked. */
+    /** Waits until one name server has the TXT records. Returns false if it cannot be queried. */
     private boolean await(String host, List<ZoneTexts.Text> texts, long end)
             throws ZoneException, InterruptedException {
         NameServer server = new NameServer(new Endpoint(host, port));

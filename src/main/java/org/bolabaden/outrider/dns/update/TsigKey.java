@@ -92,7 +92,7 @@ record TsigKey(String name, String algorithm, Bytes secret) {
      */
     record Signed(Bytes bytes, Bytes mac) {}
 
-    /** Signs a message that has nothing in its last section. */
+    /** Signs a DNS message whose additional section is empty. */
     Signed sign(byte[] message, long seconds) throws IOException {
         byte[] mac = mac(new Wire()
                 .bytes(message)

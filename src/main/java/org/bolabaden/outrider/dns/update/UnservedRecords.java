@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells for which of its records this node lacks a certificate that visitors accept. */
+/** Tells for which of its DNS records this node lacks a certificate that clients accept. */
 @FunctionalInterface
 public interface UnservedRecords {
     /**

@@ -5,7 +5,10 @@ import java.util.Map;
 import org.bolabaden.outrider.http.HttpCaller;
 import org.bolabaden.outrider.registry.DnsSettings;
 
-/** The TXT records of a zone, each added and removed by its value, so that others of the same name stay. Each call blocks. */
+/**
+ * The TXT records of a zone, each added and removed by its value, so that others of the same name stay. Each call
+ * blocks.
+ */
 public interface ZoneTexts {
     /** One TXT record. */
     record Text(String name, String value) {}

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** The result of one attempt to deliver a message. */
 public sealed interface Outcome {
-    /** One line for people, without secrets. */
+    /** Describes the result of the delivery in one line, without secrets. */
     String words();
 
     /** The receiver accepted the message. */

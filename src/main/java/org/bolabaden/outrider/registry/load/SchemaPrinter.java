@@ -8,7 +8,7 @@ import org.bolabaden.outrider.registry.yaml.MappingSchema;
 
 /** The JSON Schemas (draft 2020-12) of the files that users write, made from the descriptions that decode them. */
 public final class SchemaPrinter {
-    /** The names that {@link #of} knows. */
+    /** The names of the files for which {@link #of} has a JSON Schema. */
     public static final List<String> NAMES = List.of("services", "watcher", "distribution");
 
     private SchemaPrinter() {}

@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 /** Recognises the temporary files and conflict copies of Syncthing and rsync by their names. */
 final class SyncTempFiles {
     private static final String CONFLICT = ".sync-conflict-";
-    // Syncthing: ".syncthing.NAME.tmp", on Windows "~syncthing~NAME.tmp". rsync: ".NAME.XXXXXX".
+    // Matches unfinished transfers: ".syncthing.NAME.tmp", on Windows "~syncthing~NAME.tmp", and rsync's
+    // ".NAME.XXXXXX".
     private static final Pattern UNFINISHED =
             Pattern.compile("\\.syncthing\\..*\\.tmp|~syncthing~.*\\.tmp|\\..+\\.[A-Za-z0-9]{6}");
 

@@ -125,7 +125,7 @@ record SavedRegistryStore(Path directory) {
                         .orElse(0);
     }
 
-    /** Removes what a crash left behind. */
+    /** Deletes the unfinished generations that a crash left behind. */
     private void clear() throws IOException {
         for (Path child : children()) {
             if (child.getFileName().toString().startsWith(UNFINISHED)) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 public record TableSchema<K, V>(ScalarSchema<K> name, Schema<V> value, String expected)
         implements Schema<List<TableSchema.Row<K, V>>> {
 
-    /** One named value. */
+    /** One entry of a mapping whose keys the user chooses. */
     public record Row<K, V>(Located<K> name, V value) {}
 
     @Override

@@ -89,7 +89,7 @@ public sealed interface Yaml {
         }
     }
 
-    /** A list. */
+    /** A YAML list. */
     record Sequence(SourcePosition place, List<Yaml> items) implements Yaml {
         public Sequence {
             items = List.copyOf(items);
