@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.bolabaden.outrider.observe.Cadence;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,7 +105,8 @@ class ConnectionLimit {
 
     /** Starts the periodic search for overdue connections, and returns the timer's id. */
     long watch() {
-        return vertx.setPeriodic(LOOK_MILLIS, tick -> closeOverdue());
+        return vertx.setPeriodic(
+                Cadence.millisToNext(Duration.ofMillis(LOOK_MILLIS)), LOOK_MILLIS, tick -> closeOverdue());
     }
 
     /** Begins to track a new connection. */

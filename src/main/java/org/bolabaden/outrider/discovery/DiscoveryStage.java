@@ -19,6 +19,7 @@ import org.bolabaden.outrider.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
+import org.bolabaden.outrider.observe.LastResult;
 import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.overview.CauseSource;

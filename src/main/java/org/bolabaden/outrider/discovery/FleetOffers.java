@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.observe.LastResult;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.PeerList;
@@ -25,6 +26,7 @@ final class FleetOffers {
     private final StateFile file;
     private final SilentNodes silent = new SilentNodes();
     private final LastResult<Set<NodeName>> peers = new LastResult<>();
+    private final LastResult<NodeName> ownName = new LastResult<>();
     private volatile Map<NodeName, NodeOffers> byNode;
     private Map<NodeName, NodeOffers> saved;
 
@@ -71,7 +73,11 @@ final class FleetOffers {
                         () -> PeerList.of(files.settings(), files.registry()).keySet()));
         heard.forEach((node, offers) -> silent.holding(node, offers, Optional.ofNullable(all.get(node)), now)
                 .ifPresentOrElse(held -> all.put(node, held), () -> all.remove(node)));
-        own.ifPresent(offers -> all.put(files.registry().nameOf(files.settings().node()), offers));
+        own.ifPresent(offers -> all.put(
+                ownName.of(
+                        List.of(files),
+                        () -> files.registry().nameOf(files.settings().node())),
+                offers));
         if (all.equals(byNode)) {
             return false;
         }

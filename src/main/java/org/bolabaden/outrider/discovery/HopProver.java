@@ -20,8 +20,10 @@ import org.bolabaden.outrider.discovery.ways.NodeDoor;
 import org.bolabaden.outrider.discovery.ways.NodeNames;
 import org.bolabaden.outrider.discovery.ways.OwnerProofs;
 import org.bolabaden.outrider.files.StateFile;
+import org.bolabaden.outrider.observe.Cadence;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.observe.LastResult;
 import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.DiscoverySettings;
@@ -135,7 +137,7 @@ final class HopProver implements AutoCloseable {
         listener.prove(
                 ofListener.of(List.of(asked, proofs), () -> asked.choices().listenerQuestion(bind, proofs)));
         publish(new KnownHops(key, resolved, proofs, bind.toString(), listener.through(), listener.faults()));
-        return Collections.min(List.of(PACE, owners.pause(), listener.pause()));
+        return Collections.min(List.of(Cadence.pause(PACE), owners.pause(), listener.pause()));
     }
 
     private void publish(KnownHops next) {

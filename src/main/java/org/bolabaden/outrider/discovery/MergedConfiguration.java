@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.observe.LastResult;
 import org.bolabaden.outrider.ownership.HeardClaims;
 import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Configuration;

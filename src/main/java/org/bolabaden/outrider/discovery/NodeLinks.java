@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.discovery.ways.LinkWatch;
+import org.bolabaden.outrider.observe.LastResult;
 import org.bolabaden.outrider.registry.NodeName;
 
 /** Watches the links to the other nodes, and adds the result to this node's offers. Only discovery's worker uses it. */

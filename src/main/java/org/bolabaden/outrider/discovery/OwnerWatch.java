@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.observe.LastResult;
 import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.ownership.Refusal;
 import org.bolabaden.outrider.registry.Configuration;
@@ -35,6 +36,7 @@ final class OwnerWatch {
 
     // The fields below are used only by discovery's worker.
     private final LastResult<Map<NodeName, DeadNodes.Sign>> lastSigns = new LastResult<>();
+    private final LastResult<NodeName> lastTold = new LastResult<>();
     private OwnersFile written;
     private Optional<Set<String>> moved = Optional.empty();
 
@@ -93,11 +95,14 @@ final class OwnerWatch {
 
     /** Emits the events for new pools and moved names, and writes {@code owners.json} if it has changed. */
     void tell(DiscoveredState state) {
-        List<SharedRoute> routes = state.shared().routes();
-        pools.events(routes).forEach(events::emit);
-        pools = pools.after(routes, clock.instant());
-        reportMoves(state.shared().refused());
-        OwnersFile next = new OwnersFile(Optional.of(state.self()), dead.all(), pools.told());
+        NodeName self = lastTold.of(List.of(state), () -> {
+            List<SharedRoute> routes = state.shared().routes();
+            pools.events(routes).forEach(events::emit);
+            pools = pools.after(routes, clock.instant());
+            reportMoves(state.shared().refused());
+            return state.self();
+        });
+        OwnersFile next = new OwnersFile(Optional.of(self), dead.all(), pools.told());
         if (!next.equals(written) || kept.isBehind()) {
             written = next;
             kept.write(() -> next.write(stateDirectory));

@@ -15,6 +15,7 @@ import org.bolabaden.outrider.discovery.passthrough.PassThrough;
 import org.bolabaden.outrider.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
 import org.bolabaden.outrider.names.HostResolver;
+import org.bolabaden.outrider.observe.LastResult;
 import org.bolabaden.outrider.ownership.NameOwners;
 import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.Configuration;

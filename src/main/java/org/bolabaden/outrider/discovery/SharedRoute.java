@@ -74,6 +74,11 @@ record SharedRoute(
     }
 
     boolean isGone() {
-        return owners.values().stream().allMatch(route -> route.gone().isPresent());
+        for (OfferedRoute route : owners.values()) {
+            if (route.gone().isEmpty()) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -97,7 +97,7 @@ final class CertificateFaults {
      * Returns true if the certificate covers the host. As in browsers, the common name is ignored and * is one label.
      */
     private static boolean covers(X509Certificate leaf, String host) {
-        String wildcard = host.replaceFirst("^[^.]+", "*");
+        String wildcard = host.indexOf('.') < 0 ? "*" : "*" + host.substring(host.indexOf('.'));
         try {
             return Stream.ofNullable(leaf.getSubjectAlternativeNames())
                     .flatMap(Collection::stream)

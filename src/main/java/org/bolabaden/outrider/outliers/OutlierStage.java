@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.health.BackendHealth;
+import org.bolabaden.outrider.observe.Cadence;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.ResponseCounts;
@@ -113,7 +114,7 @@ public final class OutlierStage implements Stage, CauseSource {
             inputs.readTraefikSoon().run();
             return PACE.dividedBy(2);
         }
-        return PACE;
+        return Cadence.pause(PACE);
     }
 
     private static boolean isSite(@Nullable ServicePlan service) {

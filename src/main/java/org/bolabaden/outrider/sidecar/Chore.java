@@ -5,11 +5,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import org.bolabaden.outrider.observe.Cadence;
 import org.bolabaden.outrider.process.ExecutablePages;
 import org.bolabaden.outrider.registry.Stage;
 
 /** A periodic background task, run on a worker thread that may wait for a disk. */
 final class Chore implements Stage {
+    private static final Duration SECOND = Duration.ofSeconds(1);
+
     private final Vertx vertx;
     private final Duration first;
     private final Duration pace;
@@ -44,7 +47,9 @@ final class Chore implements Stage {
     @Override
     public void start() {
         timer = Optional.of(vertx.setPeriodic(
-                first.toMillis(), pace.toMillis(), tick -> vertx.executeBlocking(Executors.callable(work), false)));
+                Cadence.millisToNext(SECOND) + first.minus(SECOND).toMillis(),
+                pace.toMillis(),
+                tick -> vertx.executeBlocking(Executors.callable(work), false)));
     }
 
     @Override

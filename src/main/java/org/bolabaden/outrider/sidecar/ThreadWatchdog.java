@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.bolabaden.outrider.observe.Cadence;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.stages.Stages;
@@ -100,7 +101,7 @@ final class ThreadWatchdog implements AutoCloseable {
         suspected = found;
         reportChanges(stuck, now);
         stuck = Map.copyOf(now);
-        return PACE;
+        return Cadence.pause(PACE);
     }
 
     private void reportChanges(Map<String, String> before, Map<String, String> now) {

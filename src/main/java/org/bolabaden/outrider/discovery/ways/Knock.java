@@ -109,7 +109,7 @@ public final class Knock {
             beginning = socket.getInputStream().readNBytes(STATUS_LINE);
             // The rest of the answer is read, because unread bytes would reset the connection and Traefik logs that.
             socket.shutdownOutput();
-            var _ = socket.getInputStream().readNBytes(1 << 16);
+            var _ = socket.getInputStream().skip(1 << 16);
         } catch (SocketException reset) {
             // After a reset, the bytes that were read until then are the answer.
         }

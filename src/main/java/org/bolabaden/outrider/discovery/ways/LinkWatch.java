@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.bolabaden.outrider.observe.Cadence;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeName;
 
@@ -70,7 +71,7 @@ public final class LinkWatch implements AutoCloseable {
 
     /** Returns the time until the next call of {@link #look} is due. */
     public synchronized Duration pause() {
-        return watched.values().stream().anyMatch(one -> one.state.isUnsettled()) ? QUICKLY : USUALLY;
+        return watched.values().stream().anyMatch(one -> one.state.isUnsettled()) ? QUICKLY : Cadence.pause(USUALLY);
     }
 
     private void collect(NodeName node, Watched one, Map<NodeName, Other> others) {

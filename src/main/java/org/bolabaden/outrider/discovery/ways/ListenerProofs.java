@@ -21,7 +21,8 @@ public final class ListenerProofs {
     // HAProxy may be silent this long before its ways count as lost. A restart takes less, and should not change
     // Traefik's file twice.
     private static final Duration SILENCE = Duration.ofSeconds(3);
-    private static final Duration BETWEEN_PINGS = Duration.ofSeconds(1);
+    // Turns come once a second, and may come a little early.
+    private static final Duration BETWEEN_PINGS = Duration.ofMillis(900);
     private static final Duration BETWEEN_TRAEFIK_LOOKS = Duration.ofMinutes(5);
     private static final Duration QUICKLY = Duration.ofMillis(200);
     // A failed proof is reported only after this time, since HAProxy and Traefik need a moment for their new files.

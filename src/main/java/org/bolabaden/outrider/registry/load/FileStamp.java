@@ -25,7 +25,12 @@ record FileStamp(List<Object> state, int recent) {
     /** Returns the path's current fingerprint. A path that cannot be read counts as missing. */
     static FileStamp of(Path path) {
         try {
-            BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+            // Several watched files are usually missing, and an exception for each would cost more than the look.
+            BasicFileAttributes attributes =
+                    path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class);
+            if (attributes == null) {
+                return MISSING;
+            }
             // The file key shows where links lead in one system call. Resolving the real path takes a call for each
             // component.
             Path real = attributes.fileKey() == null ? path.toRealPath() : path;

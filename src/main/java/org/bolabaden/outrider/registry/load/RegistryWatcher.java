@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.observe.Cadence;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Heartbeat;
@@ -121,7 +122,7 @@ public final class RegistryWatcher implements Stage {
         if (differs) {
             changed.run();
         }
-        return IDLE;
+        return Cadence.pause(IDLE);
     }
 
     private Map<Path, FileStamp> settle(Map<Path, FileStamp> first) throws InterruptedException {
