@@ -11,7 +11,6 @@ import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.Request;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -88,7 +87,9 @@ public final class RedisConnection {
             subscription = new Subscription(vertx, message -> messages.accept(message));
         }
         Request request = Request.cmd(Command.create(command[0]));
-        Arrays.stream(command, 1, command.length).forEach(request::arg);
+        for (int i = 1; i < command.length; i++) {
+            request.arg(command[i]);
+        }
         Future<Reply> sent = Responses.reply(whileOpen(connection.send(request)));
         Future<Reply> answer = subscription == null ? sent : subscription.nextAnswer();
         if (subscription != null) {
@@ -112,9 +113,10 @@ public final class RedisConnection {
         long timer = vertx.setTimer(
                 Math.max(1, limit.toMillis()),
                 fired -> promise.tryFail(new TimeoutException("no answer within " + limit.toMillis() + " ms")));
-        future.onComplete(done -> vertx.cancelTimer(timer))
-                .onSuccess(promise::tryComplete)
-                .onFailure(promise::tryFail);
+        future.onComplete(done -> {
+            vertx.cancelTimer(timer);
+            var _ = done.succeeded() ? promise.tryComplete(done.result()) : promise.tryFail(done.cause());
+        });
         return promise.future();
     }
 

@@ -1,7 +1,9 @@
 package org.bolabaden.outrider.redis;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /** One answer of a Redis or a Sentinel. */
 public sealed interface Reply {
@@ -19,20 +21,22 @@ public sealed interface Reply {
     }
 
     /** A reply that is a list of replies. */
-    record Several(List<Reply> values) implements Reply {}
+    record Several(List<Reply> values) implements Reply {
+        private <T> List<T> map(Function<Reply, T> each) {
+            List<T> mapped = new ArrayList<>(values.size());
+            values.forEach(value -> mapped.add(each.apply(value)));
+            return mapped;
+        }
+    }
 
     /** Returns a list's values as strings, with "" for a nested list. Any other reply gives its single value. */
     default List<String> words() {
-        return this instanceof Several several
-                ? several.values().stream().map(Reply::text).toList()
-                : List.of(text());
+        return this instanceof Several several ? several.map(Reply::text) : List.of(text());
     }
 
     /** Returns the values of a list of lists, or an empty list for any other reply. */
     default List<List<String>> lists() {
-        return this instanceof Several several
-                ? several.values().stream().map(Reply::words).toList()
-                : List.of();
+        return this instanceof Several several ? several.map(Reply::words) : List.of();
     }
 
     /** Returns the reply's single value, or "" for a list. */

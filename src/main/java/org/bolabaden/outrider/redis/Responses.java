@@ -3,6 +3,8 @@ package org.bolabaden.outrider.redis;
 import io.vertx.core.Future;
 import io.vertx.redis.client.Response;
 import io.vertx.redis.client.ResponseType;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the responses of the Vert.x client, which may be null or be thrown, into values. */
@@ -22,7 +24,9 @@ final class Responses {
             return new Reply.Text("");
         }
         if (response.type() == ResponseType.MULTI) {
-            return new Reply.Several(response.stream().map(Responses::reply).toList());
+            List<Reply> values = new ArrayList<>(response.size());
+            response.forEach(value -> values.add(reply(value)));
+            return new Reply.Several(values);
         }
         String text = response.toString();
         return response.type() == ResponseType.ERROR ? new Reply.Refusal(text) : new Reply.Text(text);

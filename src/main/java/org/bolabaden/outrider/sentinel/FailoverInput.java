@@ -2,13 +2,12 @@ package org.bolabaden.outrider.sentinel;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
@@ -32,19 +31,28 @@ record FailoverInput(
     /** A replica chosen by a leader for which {@code by} Sentinels voted in the same epoch. */
     record Voted(SentinelId leader, Epoch epoch, Optional<Endpoint> replica, int by) {}
 
-    private Stream<Map.Entry<SentinelId, Sentinel>> members() {
-        return heard.entrySet().stream()
-                .filter(entry -> roster.members().contains(entry.getKey()))
-                .filter(entry -> !entry.getValue().tilted(now));
+    /** Returns the counted Sentinels that are not in TILT mode. This runs dozens of times a second, so it uses no stream. */
+    List<Sentinel> voices() {
+        List<Sentinel> voices = new ArrayList<>(heard.size());
+        heard.forEach((id, sentinel) -> {
+            if (roster.members().contains(id) && !sentinel.tilted(now)) {
+                voices.add(sentinel);
+            }
+        });
+        return voices;
     }
 
-    Collection<Sentinel> voices() {
-        return members().map(Map.Entry::getValue).toList();
+    private static int count(List<Sentinel> voices, Predicate<Sentinel> counted) {
+        int count = 0;
+        for (Sentinel sentinel : voices) {
+            count += counted.test(sentinel) ? 1 : 0;
+        }
+        return count;
     }
 
     /** Returns true if a majority of the counted Sentinels is connected and not in TILT mode. */
     boolean quorate() {
-        return members().count() >= roster.majority();
+        return voices().size() >= roster.majority();
     }
 
     /**
@@ -52,17 +60,19 @@ record FailoverInput(
      * a failover is not counted: while it reconfigures the replicas, it gives the old address with the new epoch.
      */
     Optional<Named> named() {
-        Map<Map.Entry<Endpoint, Epoch>, Long> counts = members()
-                .map(entry -> entry.getValue().view())
-                .filter(view -> !view.flags().contains(MasterView.Flag.FAILOVER_IN_PROGRESS))
-                .collect(Collectors.groupingBy(view -> Map.entry(view.address(), view.epoch()), Collectors.counting()));
-        return counts.entrySet().stream()
-                .filter(entry -> entry.getValue() >= roster.majority())
-                .map(entry -> new Named(
-                        entry.getKey().getKey(),
-                        entry.getKey().getValue(),
-                        entry.getValue().intValue()))
-                .findFirst();
+        List<Sentinel> witnesses = voices();
+        witnesses.removeIf(sentinel -> sentinel.view().flags().contains(MasterView.Flag.FAILOVER_IN_PROGRESS));
+        for (Sentinel witness : witnesses) {
+            MasterView view = witness.view();
+            int by = count(
+                    witnesses,
+                    other -> other.view().address().equals(view.address())
+                            && other.view().epoch().equals(view.epoch()));
+            if (by >= roster.majority()) {
+                return Optional.of(new Named(view.address(), view.epoch(), by));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns true if all counted Sentinels are connected and have agreed with the majority for a while. */
@@ -76,23 +86,27 @@ record FailoverInput(
      * ignored, because a true configuration spreads among them within seconds.
      */
     Epoch latest() {
-        return members()
-                .map(Map.Entry::getValue)
-                .filter(sentinel -> sentinel.ahead()
-                        .filter(begun -> begun.isBefore(now.minus(OUTLIER)))
-                        .isEmpty())
-                .map(sentinel -> sentinel.view().epoch())
-                .reduce(Epoch.ZERO, Epoch::max);
+        Epoch latest = Epoch.ZERO;
+        for (Sentinel sentinel : voices()) {
+            if (sentinel.ahead()
+                    .filter(begun -> begun.isBefore(now.minus(OUTLIER)))
+                    .isEmpty()) {
+                latest = latest.max(sentinel.view().epoch());
+            }
+        }
+        return latest;
     }
 
     /** The failover of the latest epoch that a majority has voted for and that its leader has not given up. */
     Optional<Voted> voted() {
-        Map<Sentinel.Vote, Long> counts = new HashMap<>(members()
-                .flatMap(entry -> entry.getValue().votes().stream())
-                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting())));
+        Map<Sentinel.Vote, Integer> counts = new HashMap<>();
+        voices().forEach(sentinel -> sentinel.votes().forEach(vote -> counts.merge(vote, 1, Integer::sum)));
         counts.values().removeIf(count -> count < roster.majority());
+        if (counts.isEmpty()) {
+            return Optional.empty();
+        }
         return counts.entrySet().stream()
-                .flatMap(entry -> led(entry.getKey(), entry.getValue().intValue()).stream())
+                .flatMap(entry -> led(entry.getKey(), entry.getValue()).stream())
                 .max(java.util.Comparator.comparing(Voted::epoch));
     }
 
@@ -130,12 +144,12 @@ record FailoverInput(
 
     /** Returns true if any Sentinel shows a sign of a coming failover, so that the servers must be asked more often. */
     boolean troubled() {
-        return voices().stream().anyMatch(sentinel -> !sentinel.view().calm()) || failingOver();
+        return count(voices(), sentinel -> !sentinel.view().calm()) > 0 || failingOver();
     }
 
     /** Returns true if a majority of the Sentinels reports a coming failover. */
     boolean failing() {
-        return voices().stream().filter(sentinel -> !sentinel.view().calm()).count() >= roster.majority()
+        return count(voices(), sentinel -> !sentinel.view().calm()) >= roster.majority()
                 || (failingOver() && !settled());
     }
 
@@ -163,7 +177,8 @@ record FailoverInput(
     }
 
     private boolean failingOver() {
-        Epoch settled = named().map(Named::epoch).orElse(Epoch.ZERO).max(standing.epoch());
-        return voted().filter(voted -> voted.epoch().after(settled)).isPresent();
+        return voted().filter(voted -> voted.epoch()
+                        .after(named().map(Named::epoch).orElse(Epoch.ZERO).max(standing.epoch())))
+                .isPresent();
     }
 }

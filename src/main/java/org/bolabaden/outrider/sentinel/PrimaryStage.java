@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.files.BackgroundWriter;
 import org.bolabaden.outrider.files.StateFile;
+import org.bolabaden.outrider.observe.Cadence;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Worker;
@@ -303,7 +304,7 @@ public final class PrimaryStage implements Stage {
         publish();
         warnings.look(inForce, connector.minReplicas(), now).forEach(events::emit);
         dataLoss.look(inForce, connector.facts(), now).forEach(events::emit);
-        return inForce.urgent().isEmpty() ? CALM : URGENT;
+        return inForce.urgent().isEmpty() ? Cadence.pause(CALM) : URGENT;
     }
 
     /** Puts the latest decisions into force, and then has them saved in the background. */

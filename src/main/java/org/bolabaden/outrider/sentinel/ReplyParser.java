@@ -104,20 +104,20 @@ final class ReplyParser {
      * of each replica.
      */
     static Optional<RedisRole> role(Reply answer) {
-        Optional<RedisRole> role = role(answer.words());
-        OptionalLong written = offset(answer.words());
-        if (!(role.orElse(null) instanceof RedisRole.Master)
-                || written.isEmpty()
+        List<String> words = answer.words();
+        Optional<RedisRole> role = role(words);
+        OptionalLong written = role.orElse(null) instanceof RedisRole.Master ? offset(words) : OptionalLong.empty();
+        if (written.isEmpty()
                 || !(answer instanceof Reply.Several parts
                         && parts.values().getLast() instanceof Reply.Several replicas)) {
             return role;
         }
-        long acknowledged = replicas.lists().stream()
-                .filter(replica ->
-                        !replica.isEmpty() && OFFSET.matcher(replica.getLast()).matches())
-                .mapToLong(replica -> Long.parseLong(replica.getLast()))
-                .max()
-                .orElse(-1);
+        long acknowledged = -1;
+        for (List<String> replica : replicas.lists()) {
+            if (!replica.isEmpty() && OFFSET.matcher(replica.getLast()).matches()) {
+                acknowledged = Math.max(acknowledged, Long.parseLong(replica.getLast()));
+            }
+        }
         return Optional.of(new RedisRole.Master(Optional.of(new RedisRole.Offsets(written.getAsLong(), acknowledged))));
     }
 

@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import org.bolabaden.outrider.observe.Cadence;
 import org.bolabaden.outrider.redis.ConnectionError;
 import org.bolabaden.outrider.redis.ConnectionTarget;
 import org.bolabaden.outrider.redis.RedisConnection;
@@ -130,7 +131,8 @@ final class RoleSession {
         }
         role.ifPresent(said -> listener.answered(this, said, asked));
         askForFacts();
-        wake(urgent ? URGENT : offered ? OFFERED : CALM);
+        // The primary's questions keep a time of their own: ReplicaAcks counts on 200 ms or more between them.
+        wake(urgent ? URGENT : offered ? OFFERED : Duration.ofMillis(Cadence.millisToNext(CALM)));
     }
 
     private void askForFacts() {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import org.bolabaden.outrider.observe.Cadence;
 import org.bolabaden.outrider.redis.ConnectionError;
 import org.bolabaden.outrider.redis.ConnectionTarget;
 import org.bolabaden.outrider.redis.RedisConnection;
@@ -186,9 +187,7 @@ final class SentinelSession {
 
     /** Schedules the next tick. All sessions tick at the same instant, because waking up costs more than asking. */
     private void awaitTick() {
-        long pace = (urgent ? URGENT : CALM).toMillis();
-        long now = Math.floorDiv(System.nanoTime(), 1_000_000);
-        ticker = dialer.vertx().setTimer(pace - Math.floorMod(now, pace), fired -> {
+        ticker = dialer.vertx().setTimer(Cadence.millisToNext(urgent ? URGENT : CALM), fired -> {
             awaitTick();
             tick();
         });

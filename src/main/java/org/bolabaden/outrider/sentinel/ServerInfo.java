@@ -1,7 +1,7 @@
 package org.bolabaden.outrider.sentinel;
 
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,20 +18,35 @@ record ServerInfo(String runId, long keys, boolean appendOnly) {
 
     /** Parses the answer to {@code INFO}; empty if the text is something else, or the server is still loading data. */
     static Optional<ServerInfo> parse(String info) {
-        Map<String, String> fields = new HashMap<>();
-        long keys = 0;
-        for (String line : info.lines().toList()) {
-            int colon = line.indexOf(':');
-            Matcher database = DATABASE.matcher(line);
-            if (database.matches()) {
-                keys += Long.parseLong(database.group(1));
-            } else if (colon > 0) {
-                fields.put(line.substring(0, colon), line.substring(colon + 1));
+        if (field(info, "loading").equals(Optional.of("1"))) {
+            return Optional.empty();
+        }
+        return field(info, "run_id")
+                .map(runId -> new ServerInfo(
+                        runId, keys(info), field(info, "aof_enabled").equals(Optional.of("1"))));
+    }
+
+    /** Three of some two hundred lines are wanted, so the text is searched and not taken apart. */
+    private static Optional<String> field(String info, String name) {
+        return lines(info, name + ":").stream().findFirst().map(line -> line.substring(name.length() + 1));
+    }
+
+    private static long keys(String info) {
+        return lines(info, "db").stream()
+                .map(DATABASE::matcher)
+                .filter(Matcher::matches)
+                .mapToLong(database -> Long.parseLong(database.group(1)))
+                .sum();
+    }
+
+    private static List<String> lines(String info, String start) {
+        List<String> lines = new ArrayList<>();
+        for (int at = info.indexOf(start); at >= 0; at = info.indexOf(start, at + 1)) {
+            if (at == 0 || info.charAt(at - 1) == '\n') {
+                int end = info.indexOf('\n', at);
+                lines.add(info.substring(at, end < 0 ? info.length() : end).strip());
             }
         }
-        String runId = fields.get("run_id");
-        return runId == null || "1".equals(fields.get("loading"))
-                ? Optional.empty()
-                : Optional.of(new ServerInfo(runId, keys, "1".equals(fields.get("aof_enabled"))));
+        return lines;
     }
 }
