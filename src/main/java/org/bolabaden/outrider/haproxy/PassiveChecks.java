@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.bolabaden.outrider.observe.Cadence;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.ResponseCounts;
@@ -73,8 +74,8 @@ public final class PassiveChecks implements Stage {
         }
         long took = System.nanoTime() - began;
         unmoved = before.equals(earlier) ? Math.min(unmoved + 1, IDLE_READINGS) : 0;
-        return Duration.ofNanos(
-                Math.clamp(took * SHARE, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE));
+        long pause = Math.clamp(took * SHARE, unmoved < IDLE_READINGS ? SHORTEST_PAUSE : IDLE_PAUSE, LONGEST_PAUSE);
+        return pause == IDLE_PAUSE ? Cadence.pause(Duration.ofNanos(pause)) : Duration.ofNanos(pause);
     }
 
     private void look(long now) throws IOException {

@@ -265,7 +265,7 @@ public final class RuntimeApplier implements Stage {
     }
 
     private boolean anotherWorker() throws IOException {
-        pidCheckAt = ticks.nanos() + PID_CHECK;
+        pidCheckAt = ticks.inStep(PID_CHECK) + ticks.nanos();
         return stateSync.worker().pid() != workerPid;
     }
 
@@ -281,8 +281,8 @@ public final class RuntimeApplier implements Stage {
         boolean replay = replaysLeft > 0;
         replaysLeft = Math.max(0, replaysLeft - 1);
         int pauses = Math.clamp(found.servers().size() / SERVERS_PER_PAUSE, 1, MOST_PAUSES);
-        fullPassAt = ticks.nanos() + (replay ? REPLAY : pauses * FULL_PASS);
-        pidCheckAt = ticks.nanos() + PID_CHECK;
+        fullPassAt = (replay ? REPLAY : ticks.inStep(pauses * FULL_PASS)) + ticks.nanos();
+        pidCheckAt = ticks.inStep(PID_CHECK) + ticks.nanos();
         if (replay) {
             stateSync.invalidate();
         }

@@ -242,14 +242,26 @@ public final class RuntimeSocket {
                                 ? SocketChannel.open(StandardProtocolFamily.UNIX)
                                 : SocketChannel.open()) {
                     channel.configureBlocking(false);
-                    int first = channel.connect(to) ? SelectionKey.OP_WRITE : SelectionKey.OP_CONNECT;
-                    SelectionKey key = channel.register(selector, first);
-                    return converse(key, ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.US_ASCII)), end);
+                    ByteBuffer out = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.US_ASCII));
+                    int first = channel.connect(to) ? write(channel, out) : SelectionKey.OP_CONNECT;
+                    return converse(channel.register(selector, first), out, end);
                 } catch (SocketException refused) {
                     throw new IOException(name + ": " + refused.getMessage(), refused);
                 } catch (UnresolvedAddressException unknown) {
                     throw new IOException("the host of " + name + " has no address", unknown);
                 }
+            }
+
+            /** Writes as much as the socket takes, and returns what to wait for next. */
+            private int write(SocketChannel channel, ByteBuffer out) throws IOException {
+                channel.write(out);
+                if (out.hasRemaining()) {
+                    return SelectionKey.OP_WRITE;
+                }
+                if (halfClose) {
+                    channel.shutdownOutput();
+                }
+                return SelectionKey.OP_READ;
             }
 
             private String converse(SelectionKey key, ByteBuffer out, long end) throws IOException {
@@ -263,11 +275,7 @@ public final class RuntimeSocket {
                     if (key.isConnectable() && channel.finishConnect()) {
                         key.interestOps(SelectionKey.OP_WRITE);
                     } else if (key.isWritable()) {
-                        channel.write(out);
-                        key.interestOps(out.hasRemaining() ? SelectionKey.OP_WRITE : SelectionKey.OP_READ);
-                        if (halfClose && !out.hasRemaining()) {
-                            channel.shutdownOutput();
-                        }
+                        key.interestOps(write(channel, out));
                     } else if (key.isReadable()) {
                         // HAProxy closes when it has answered the line.
                         if (channel.read(in) < 0) {

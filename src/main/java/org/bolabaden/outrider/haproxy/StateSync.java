@@ -16,6 +16,7 @@ import org.bolabaden.outrider.haproxy.Command.HealthUp;
 import org.bolabaden.outrider.haproxy.Command.SetFullWeight;
 import org.bolabaden.outrider.haproxy.Command.SetWeight;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.observe.LastResult;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServicePlan;
 import org.bolabaden.outrider.registry.BackendId;
@@ -48,6 +49,7 @@ final class StateSync {
     private final OwnServerChanges changed;
     // The backup servers that we added. The table of states does not show them, and statistics are read only at times.
     private final Set<ServerRef> addedBackups = new HashSet<>();
+    private final LastResult<ServerMapping> lastMapping = new LastResult<>();
     private ServerMapping mapping = ServerMapping.NONE;
     private @Nullable ActualState actual;
     private @Nullable Plan proven;
@@ -177,16 +179,27 @@ final class StateSync {
     }
 
     private DesiredState desired(Plan plan, ActualState state) {
+        mapping = lastMapping.of(
+                List.of(
+                        plan.sequence(),
+                        plan,
+                        state.servers(),
+                        state.backendStats().keySet(),
+                        mapping),
+                () -> bind(plan, state));
+        warnings.observe(plan, mapping, delivered);
+        return DesiredState.of(plan, mapping, state, ref -> state.backup(ref) || addedBackups.contains(ref), checks);
+    }
+
+    private ServerMapping bind(Plan plan, ActualState state) {
         List<Service> services = new ArrayList<>();
         Map<BackendId, Optional<InetAddress>> addresses = new HashMap<>();
         for (ServicePlan service : plan.services().values()) {
             services.add(service.service());
             service.servers().forEach(server -> addresses.put(server.backend().id(), server.address()));
         }
-        mapping = ServerMatcher.bind(
+        return ServerMatcher.bind(
                 services, backend -> addresses.getOrDefault(backend.id(), Optional.empty()), state, mapping);
-        warnings.observe(plan, mapping, delivered);
-        return DesiredState.of(plan, mapping, state, ref -> state.backup(ref) || addedBackups.contains(ref), checks);
     }
 
     private List<Command> todo(Plan plan, DesiredState desired, ActualState state) {

@@ -4,7 +4,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.bolabaden.outrider.observe.LastResult;
 
 /**
  * A cursor over the rows of a table from HAProxy. Cells are found by their column's name, so new columns of a later
@@ -14,9 +16,12 @@ import java.util.function.Function;
  * as far as it is read, and numbers are parsed in place.
  */
 final class TableRow {
+    // The statistics have two hundred columns, and are read several times a second. Only another HAProxy has others.
+    private static final Map<Character, LastResult<Map<String, Integer>>> COLUMNS = new ConcurrentHashMap<>();
+
     private final String table;
     private final char separator;
-    private final Map<String, Integer> columns = new HashMap<>();
+    private Map<String, Integer> columns = Map.of();
     // Equal strings are shared, since names and states repeat from row to row and are kept for long.
     private final Map<String, String> texts = new HashMap<>();
     // The start of each cell that has been found so far, followed by the start of the next cell.
@@ -38,15 +43,22 @@ final class TableRow {
     static TableRow before(String table, char separator, String... needed) throws UnreadableReplyException {
         TableRow row = new TableRow(table, separator);
         if (table.startsWith("# ") && row.next()) {
-            row.begins[0] = 2;
-            for (int column = 0; row.has(column); column++) {
-                row.columns.putIfAbsent(row.cell(column).strip(), column);
-            }
+            row.columns = COLUMNS.computeIfAbsent(separator, _ -> new LastResult<>())
+                    .of(List.of(table.substring(0, row.end)), row::readColumns);
         }
         if (!row.columns.keySet().containsAll(List.of(needed))) {
             throw new UnreadableReplyException("a table with the columns " + String.join(", ", needed), table);
         }
         return row;
+    }
+
+    private Map<String, Integer> readColumns() {
+        Map<String, Integer> names = new HashMap<>();
+        begins[0] = 2;
+        for (int column = 0; has(column); column++) {
+            names.putIfAbsent(cell(column).strip(), column);
+        }
+        return names;
     }
 
     /** Goes to the next row; false: there is none. */

@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.haproxy;
 
+import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import org.bolabaden.outrider.observe.Cadence;
 
 /**
  * The clock and the sleep of the code that talks to HAProxy. A simulation supplies its own, in which the simulated
@@ -18,6 +20,11 @@ interface Ticker {
         public void rest(long nanos) {
             LockSupport.parkNanos(nanos);
         }
+
+        @Override
+        public long inStep(long period) {
+            return Cadence.pause(Duration.ofNanos(period)).toNanos();
+        }
     };
 
     /** As {@link System#nanoTime()}: only differences mean something. */
@@ -25,4 +32,9 @@ interface Ticker {
 
     /** Waits for the given nanoseconds, or less if the thread is woken. */
     void rest(long nanos);
+
+    /** The pause for work that repeats with that period, as {@link Cadence} has it. */
+    default long inStep(long period) {
+        return period;
+    }
 }
