@@ -23,7 +23,10 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
 
-/** One HTTP/1.1 request and its response, whose body is read as a stream. Netty's codec does the parsing. */
+/**
+ * An HTTP/1.1 request and its response, whose body is read as a stream. Netty's codec does the parsing. On a kept
+ * connection, the next request may follow once the body has been read to its end.
+ */
 public final class HttpExchange extends InputStream {
     private static final int PIECE = 8_192;
 
@@ -50,6 +53,8 @@ public final class HttpExchange extends InputStream {
      * @return the response's status; its body can then be read from this stream
      */
     public int ask(HttpMethod method, String path, Map<String, String> headers, byte[] body) throws IOException {
+        answered = false;
+        ended = false;
         FullHttpRequest request =
                 new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, method, path, Unpooled.wrappedBuffer(body));
         request.headers().set(HttpHeaderNames.CONNECTION, "close");

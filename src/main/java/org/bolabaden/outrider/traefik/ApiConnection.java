@@ -27,7 +27,7 @@ final class ApiConnection implements AutoCloseable {
     private final Way way;
     private final ApiKey key;
     private final SSLSocketFactory tls;
-    private @Nullable Socket socket;
+    private @Nullable HttpExchange exchange;
 
     /**
      * An entry point of Traefik, and the source address from which to connect to it.
@@ -79,7 +79,7 @@ final class ApiConnection implements AutoCloseable {
      * a new one.
      */
     TraefikHttp.Answer fetch(String path) throws IOException {
-        Socket kept = socket;
+        HttpExchange kept = exchange;
         if (kept != null) {
             try {
                 return ask(kept, path);
@@ -92,10 +92,9 @@ final class ApiConnection implements AutoCloseable {
         return ask(connect(), path);
     }
 
-    private TraefikHttp.Answer ask(Socket open, String path) throws IOException {
-        socket = open;
+    private TraefikHttp.Answer ask(HttpExchange open, String path) throws IOException {
+        exchange = open;
         try {
-            HttpExchange exchange = new HttpExchange(new Streams(open));
             // Asks for gzip, since decrypting a long uncompressed list is the largest cost of a poll.
             Map<String, String> headers = Map.of(
                     "Host",
@@ -108,22 +107,22 @@ final class ApiConnection implements AutoCloseable {
                     "gzip",
                     "Connection",
                     "keep-alive");
-            int status = exchange.ask(HttpMethod.GET, path, headers, new byte[0]);
-            return TraefikHttp.answer(status, () -> exchange, exchange::header);
+            int status = open.ask(HttpMethod.GET, path, headers, new byte[0]);
+            return TraefikHttp.answer(status, () -> open, open::header);
         } catch (IOException | RuntimeException failed) {
             close();
             throw failed;
         }
     }
 
-    private Socket connect() throws IOException {
+    private HttpExchange connect() throws IOException {
         Socket plain = new Socket();
         try {
             plain.bind(new InetSocketAddress(way.source().orElse(null), 0));
             plain.connect(way.entryPoint(), TIMEOUT_MILLIS);
             plain.setSoTimeout(TIMEOUT_MILLIS);
             plain.setTcpNoDelay(true);
-            return handshake(plain);
+            return new HttpExchange(new Streams(handshake(plain)));
         } catch (IOException | RuntimeException failed) {
             plain.close();
             throw failed;
@@ -156,8 +155,8 @@ final class ApiConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        Socket open = socket;
-        socket = null;
+        HttpExchange open = exchange;
+        exchange = null;
         try {
             if (open != null) {
                 open.close();

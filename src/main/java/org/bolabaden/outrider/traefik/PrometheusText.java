@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.traefik;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,20 +42,29 @@ final class PrometheusText {
      * skipped.
      */
     static void read(String text, Set<String> names, Consumer<Sample> to) {
+        lines(text, names)
+                .forEach(line -> sample(line)
+                        .filter(sample -> names.contains(sample.name()))
+                        .ifPresent(to));
+    }
+
+    /** The lines that begin with one of those names. Most lines are of other metrics. */
+    static List<String> lines(String text, Set<String> names) {
+        List<String> lines = new ArrayList<>();
+        String[] wanted = names.toArray(String[]::new);
         int line = 0;
         while (line < text.length()) {
             int end = text.indexOf('\n', line);
             int stop = end < 0 ? text.length() : end;
-            for (String name : names) {
-                // The prefix is compared before parsing, because most lines belong to other metrics.
+            for (String name : wanted) {
                 if (text.startsWith(name, line)) {
-                    sample(text.substring(line, stop))
-                            .filter(sample -> sample.name().equals(name))
-                            .ifPresent(to);
+                    lines.add(text.substring(line, stop));
+                    break;
                 }
             }
             line = stop + 1;
         }
+        return lines;
     }
 
     private static Optional<Sample> sample(String line) {
@@ -65,8 +76,9 @@ final class PrometheusText {
         LABEL.matcher(Objects.requireNonNullElse(sample.group(2), ""))
                 .results()
                 .forEach(label -> labels.put(label.group(1), unescaped(label.group(2))));
+        String number = sample.group(3);
         try {
-            double value = Double.parseDouble(sample.group(3).replaceFirst("Inf$", "Infinity"));
+            double value = Double.parseDouble(number.endsWith("Inf") ? number + "inity" : number);
             return Optional.of(new Sample(sample.group(1), labels, value));
         } catch (NumberFormatException notANumber) {
             return Optional.empty();
@@ -74,7 +86,10 @@ final class PrometheusText {
     }
 
     private static String unescaped(String text) {
-        return ESCAPED.matcher(text)
-                .replaceAll(found -> found.group(1).equals("n") ? "\n" : Matcher.quoteReplacement(found.group(1)));
+        return text.indexOf('\\') < 0
+                ? text
+                : ESCAPED.matcher(text)
+                        .replaceAll(
+                                found -> found.group(1).equals("n") ? "\n" : Matcher.quoteReplacement(found.group(1)));
     }
 }

@@ -21,6 +21,7 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.traefik.model.KeyTree;
 import org.bolabaden.outrider.traefik.model.Router;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a running Traefik's configuration, at an address of its API or through Outrider's own router. */
 public final class TraefikApi {
@@ -35,6 +36,10 @@ public final class TraefikApi {
 
     private final URI base;
     private final Optional<ApiConnection> own;
+    private volatile @Nullable Overview overview;
+
+    /** It is asked for every second, and parsed only when it differs. */
+    private record Overview(TraefikHttp.Answer answer, JsonNode counts) {}
 
     TraefikApi(URI base, Optional<ApiConnection> own) {
         this.base = base;
@@ -96,7 +101,12 @@ public final class TraefikApi {
      * @throws IOException when Traefik does not answer it; the message says why
      */
     public JsonNode overview() throws IOException {
-        return get("overview");
+        TraefikHttp.Answer answer = fetch("overview");
+        Overview last = overview;
+        Overview now =
+                last != null && last.answer().equals(answer) ? last : new Overview(answer, json("overview", answer));
+        overview = now;
+        return now.counts();
     }
 
     /**

@@ -82,6 +82,11 @@ record TraefikCounters(Map<String, OfService> services, Map<String, ResponseCoun
         return new TraefikCounters(counted, responses);
     }
 
+    /** The part of the page that {@link #read} goes by. It stays the same while no visitor comes. */
+    static String relevant(String text) {
+        return String.join("\n", PrometheusText.lines(text, WANTED));
+    }
+
     /** Traefik counts a request when it ends, with the code 499 if the visitor has left, and with 0 after an upgrade. */
     private static ResponseCounts responses(Sample requests) {
         String code = requests.label("code");

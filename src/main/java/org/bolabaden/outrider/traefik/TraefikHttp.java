@@ -32,7 +32,9 @@ final class TraefikHttp {
      */
     record Answer(ByteBuffer body, boolean packed, Optional<String> nextPage) {
         String text() throws IOException {
-            return new String(bytes(), StandardCharsets.UTF_8);
+            return packed
+                    ? new String(bytes(), StandardCharsets.UTF_8)
+                    : new String(body.array(), body.arrayOffset(), body.remaining(), StandardCharsets.UTF_8);
         }
 
         byte[] bytes() throws IOException {

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.bolabaden.outrider.observe.LastResult;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.traefik.model.ApiAdapter;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
@@ -30,6 +31,7 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  * bytes have not changed is not parsed again.
  */
 public final class TraefikLists {
+    private static final String ENTRY_POINTS = "entrypoints";
     private static final String ROUTERS = "http/routers";
     private static final String SERVICES = "http/services";
     private static final String MIDDLEWARES = "http/middlewares";
@@ -41,6 +43,7 @@ public final class TraefikLists {
     private static final Duration TAKES_A_FILE = Duration.ofSeconds(6);
 
     private final Map<String, Parsed> parsed = new HashMap<>();
+    private final LastResult<Lists> few = new LastResult<>();
     /**
      * The search words with which the routers were last listed; none if that listing is too large to repeat as a test
      * for changes.
@@ -115,7 +118,13 @@ public final class TraefikLists {
         if (overview.at("/http/routers/total").asInt() <= FEW
                 || ProviderFiles.rendered(templates).isEmpty()) {
             searches = Set.of("");
-            return all(api, list(api, ROUTERS, ""), list(api, SERVICES, ""), list(api, MIDDLEWARES, ""));
+            List<JsonNode> routers = list(api, ROUTERS, "");
+            List<JsonNode> services = list(api, SERVICES, "");
+            List<JsonNode> middlewares = list(api, MIDDLEWARES, "");
+            List<JsonNode> entryPoints = list(api, ENTRY_POINTS, "");
+            return few.of(
+                    List.of(entryPoints, routers, services, middlewares),
+                    () -> all(entryPoints, routers, services, middlewares));
         }
         long now = System.nanoTime();
         boolean edited = hasEditedFiles(templates, now);
@@ -123,7 +132,8 @@ public final class TraefikLists {
                 || before.filter(last ->
                                 last.from().equals(api.base()) && now - last.at() < BETWEEN_WHOLE_READS.toNanos())
                         .isEmpty()) {
-            Lists lists = all(api, api.list(ROUTERS), api.list(SERVICES), api.list(MIDDLEWARES));
+            Lists lists =
+                    all(list(api, ENTRY_POINTS, ""), api.list(ROUTERS), api.list(SERVICES), api.list(MIDDLEWARES));
             whole = Optional.of(new Whole(api.base(), now, lists));
             return lists;
         }
@@ -168,10 +178,10 @@ public final class TraefikLists {
         return now - filesChanged < TAKES_A_FILE.toNanos();
     }
 
-    private Lists all(TraefikApi api, List<JsonNode> routers, List<JsonNode> services, List<JsonNode> middlewares)
-            throws IOException {
+    private static Lists all(
+            List<JsonNode> entryPoints, List<JsonNode> routers, List<JsonNode> services, List<JsonNode> middlewares) {
         return new Lists(
-                list(api, "entrypoints", ""),
+                entryPoints,
                 withoutOurs(routers),
                 services,
                 // Outrider has two hop middlewares for each name of another node, and no router of the user's passes

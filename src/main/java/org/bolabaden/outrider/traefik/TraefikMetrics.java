@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
+import org.bolabaden.outrider.observe.LastResult;
 import org.bolabaden.outrider.observe.MetricsWriter;
 import org.bolabaden.outrider.observe.MetricsWriter.MetricType;
 import org.bolabaden.outrider.observe.ResponseCounts;
@@ -47,6 +49,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private final Supplier<Set<ServiceName>> services;
     private final EventSink events;
     private final Worker worker;
+    private final LastResult<TraefikCounters> parsed = new LastResult<>();
     private int failures;
     // The duration of the quickest recent reading, which leaves out the moments in which the machine was busy.
     private long quickest = SHORTEST_PAUSE.toNanos() / SHARE;
@@ -109,8 +112,8 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
             return;
         }
         try {
-            String page = TraefikHttp.fetch(from.get());
-            last = new Reading(TraefikCounters.read(page), System.nanoTime());
+            String page = TraefikCounters.relevant(TraefikHttp.fetch(from.get()));
+            last = new Reading(parsed.of(List.of(page), () -> TraefikCounters.read(page)), System.nanoTime());
             if (failures >= REPORTED_AT) {
                 events.emit(Event.info("traefik_metrics_recovered").reason(from.get() + " answers"));
             }

@@ -2,11 +2,13 @@ package org.bolabaden.outrider.traefik;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.bolabaden.outrider.observe.Cadence;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Worker;
@@ -180,7 +182,10 @@ public final class TraefikPoller implements Stage {
             reader.api().ifPresent(asker);
         }
         Duration left = BETWEEN_LOOKS.minusNanos(System.nanoTime() - began);
-        return left.isNegative() ? Duration.ZERO : left;
+        if (left.isNegative()) {
+            return Duration.ZERO;
+        }
+        return Collections.min(List.of(left, Cadence.pause(BETWEEN_LOOKS)));
     }
 
     private boolean mayHaveChanged(Configuration now, long at) {
