@@ -2,8 +2,10 @@ package org.bolabaden.outrider.peers;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -64,6 +66,9 @@ final class PeerPolling implements AutoCloseable {
      */
     private record Heard(PeerClient.Answer answer, boolean byToken) {}
 
+    /** When the next request is sent, and with which token if that has been read already. */
+    private record Next(Duration pause, Optional<PeerToken.Known> token) {}
+
     /** Thrown for an answer that does not prove knowledge of the token. */
     private static final class NotBelieved extends Exception {
         private static final long serialVersionUID = 1;
@@ -96,7 +101,7 @@ final class PeerPolling implements AutoCloseable {
         this.settings = settings;
         this.token = token;
         this.waiting = waiting;
-        vertx.getOrCreateContext().runOnContext(begin -> ask());
+        vertx.getOrCreateContext().runOnContext(begin -> ask(Optional.empty()));
     }
 
     @Override
@@ -104,7 +109,7 @@ final class PeerPolling implements AutoCloseable {
         closed = true;
     }
 
-    private void ask() {
+    private void ask(Optional<PeerToken.Known> justRead) {
         if (!closed) {
             QuestionPace pace = new QuestionPace(interval(), waiting.getAsBoolean());
             Duration patience = pace.patience(tag.isPresent());
@@ -118,16 +123,34 @@ final class PeerPolling implements AutoCloseable {
             }
             long began = System.nanoTime();
             settings.tokenFile()
-                    .map(file -> vertx.executeBlocking(() -> token.read(file), false)
+                    .map(file -> justRead.map(Future::succeededFuture)
+                            .orElseGet(() -> vertx.executeBlocking(() -> token.read(file), false))
                             .compose(known -> new Talk(known, headers).begin()))
                     .orElseGet(() -> send(headers).map(answer -> new Heard(answer, false)))
                     .timeout(PeerExchange.DEADLINE.plus(patience).toMillis(), TimeUnit.MILLISECONDS)
-                    .transform(heard -> vertx.executeBlocking(() -> handleResult(heard.result(), heard.cause())))
-                    .onComplete(told -> {
-                        Outcome outcome = told.succeeded() ? told.result() : Outcome.FAILED;
-                        Duration pause = pace.pause(outcome, Duration.ofNanos(System.nanoTime() - began));
-                        vertx.setTimer(Math.max(1, pause.toMillis()), again -> ask());
-                    });
+                    .transform(heard -> vertx.executeBlocking(() -> next(pace.pause(
+                            handleResult(heard.result(), heard.cause()), Duration.ofNanos(System.nanoTime() - began)))))
+                    .otherwise(bug -> new Next(pace.pause(Outcome.FAILED, Duration.ZERO), Optional.empty()))
+                    .onSuccess(this::goOn);
+        }
+    }
+
+    /** Runs on a worker. The token for a request that follows at once is read here, which saves a second trip to a worker. */
+    private Next next(Duration pause) {
+        try {
+            Optional<Path> file = settings.tokenFile().filter(_ -> pause.isZero() && !closed);
+            return new Next(pause, file.isPresent() ? Optional.of(token.read(file.get())) : Optional.empty());
+        } catch (IOException unreadable) {
+            // The next request reads it again, and reports that.
+            return new Next(pause, Optional.empty());
+        }
+    }
+
+    private void goOn(Next next) {
+        if (next.pause().isZero()) {
+            ask(next.token());
+        } else {
+            vertx.setTimer(Math.max(1, next.pause().toMillis()), again -> ask(Optional.empty()));
         }
     }
 

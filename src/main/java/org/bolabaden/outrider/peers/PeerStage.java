@@ -4,6 +4,7 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.function.UnaryOperator;
 import org.bolabaden.outrider.drain.Drains;
 import org.bolabaden.outrider.files.BackgroundWriter;
 import org.bolabaden.outrider.files.StateFile;
+import org.bolabaden.outrider.observe.Cadence;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.SampledMeters;
@@ -105,8 +107,10 @@ public final class PeerStage implements Stage {
 
     @Override
     public void start() {
-        timer = Optional.of(
-                vertx.setPeriodic(LOOK_MILLIS, tick -> vertx.executeBlocking(() -> comparison.get(), false)));
+        timer = Optional.of(vertx.setPeriodic(
+                Cadence.millisToNext(Duration.ofMillis(LOOK_MILLIS)),
+                LOOK_MILLIS,
+                tick -> vertx.executeBlocking(() -> comparison.get(), false)));
     }
 
     @Override
