@@ -47,6 +47,9 @@ record OutputCommit(
      */
     List<WrittenOutput> commit(List<OutputAction.Due> due, List<Template> templates) {
         List<ValidateRun> resumed = trials.resumed();
+        if (due.isEmpty() && resumed.isEmpty()) {
+            return List.of();
+        }
         Map<OutputAction.Due, AtomicFile.Pending> fresh = prepare(due);
         List<AtomicFile.Pending> left = new ArrayList<>(fresh.values());
         resumed.forEach(run -> left.add(run.file()));

@@ -41,7 +41,8 @@ public final class OutputStage implements Stage, CauseSource {
     private final Object lock = new Object();
     private volatile List<OutputStatus> statuses = List.of();
 
-    // Only the stage's thread uses this field.
+    // Only the stage's thread uses these fields.
+    private final TemplateModelBuilder.Kept models = new TemplateModelBuilder.Kept();
     private List<String> loginFaults = List.of();
 
     // The fields below are guarded by the lock.
@@ -200,7 +201,8 @@ public final class OutputStage implements Stage, CauseSource {
                             round.wanted().settings(),
                             round.wanted().registryVersion(),
                             round.wanted().plan(),
-                            traefik),
+                            traefik,
+                            models),
                     round.forced() ? Outputs.Mode.FORCE : Outputs.Mode.NORMAL);
             if (statuses.stream().noneMatch(status -> status.state() == OutputStatus.State.CHECKING)) {
                 delivered.accept(round.wanted().plan().sequence());

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.bolabaden.outrider.observe.LastResult;
 import org.bolabaden.outrider.observe.Version;
 import org.bolabaden.outrider.plan.Plan;
 import org.bolabaden.outrider.plan.ServerPlan.Caveat;
@@ -50,13 +51,28 @@ public final class TemplateModelBuilder {
     /** The model of each template, with the logins that their files have now. The first one for HAProxy has the {@code global} section. */
     public static Function<Template, TemplateModel> of(
             NodeSettings settings, String registryVersion, Plan plan, TraefikBeside traefik) {
+        return of(settings, registryVersion, plan, traefik, new Kept());
+    }
+
+    /** The models of the last plan. Files are compared every ten seconds, and mostly nothing has changed. */
+    static final class Kept {
+        private final LastResult<Map<List<Object>, TemplateModel>> made = new LastResult<>();
+    }
+
+    static Function<Template, TemplateModel> of(
+            NodeSettings settings, String registryVersion, Plan plan, TraefikBeside traefik, Kept kept) {
         List<Service> services =
                 plan.services().values().stream().map(ServicePlan::service).toList();
         TraefikRouters routers = traefik.routers(settings, registryVersion, services);
         Optional<Template> first = settings.templates().stream()
                 .filter(template -> Proxy.of(template) == Proxy.HAPROXY)
                 .findFirst();
-        Map<List<Object>, TemplateModel> made = new ConcurrentHashMap<>();
+        Map<List<Object>, TemplateModel> made =
+                kept.made.of(List.of(settings, registryVersion, plan, routers), ConcurrentHashMap::new);
+        if (made.size() > settings.templates().size()) {
+            // Some were made with logins that have been edited since.
+            made.clear();
+        }
         return template -> {
             boolean global = first.equals(Optional.of(template));
             Map<Path, LoginFile> logins = LoginFile.readAll(services, Proxy.of(template));
