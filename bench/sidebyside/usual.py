@@ -18,7 +18,9 @@ HOW = (
     f"Three nodes in network namespaces, each with a Traefik, a HAProxy, a Redis, a Sentinel and an Outrider. They have {CONTAINERS} containers, "
     "ten of them twins and one in five behind a login server. Files of Traefik stand in for the labels, and an nginx with an address for each "
     "container for the applications. Outrider reads Traefik's API through its own router and reads Traefik's metrics; it has a token for its peers, "
-    f"and is scraped every {SCRAPE_INTERVAL} s. No visitor comes. Memory is the mean and the most of one sample a second."
+    f"and is scraped every {SCRAPE_INTERVAL} s. No visitor comes. RSS is the mean and the most of one sample a second. Most of it is pages of the executable, "
+    "which Linux maps 64 KiB at a time and can drop; the anonymous part is what it cannot. PSS divides the executable among the three nodes, "
+    "which share one file here and would not on three machines."
 )
 
 
@@ -26,12 +28,14 @@ HOW = (
 class _Reading:
     cpu: float
     threads: Counter[str]
+    wake_ups: int
     logged: int
     asked: int
 
     @staticmethod
     def of(node: UsualNode) -> "_Reading":
-        return _Reading(cpu_seconds(node.outrider.pid), _threads(node.outrider.pid), _lines(node.access_log), _lines(node.applications_log))
+        pid = node.outrider.pid
+        return _Reading(cpu_seconds(pid), _threads(pid), _wake_ups(pid), _lines(node.access_log), _lines(node.applications_log))
 
 
 def _lines(path: str) -> int:
@@ -48,6 +52,20 @@ def _threads(pid: int) -> Counter[str]:
     return seconds
 
 
+def _wake_ups(pid: int) -> int:
+    """How often its threads have gone to sleep."""
+    count = 0
+    for task in glob.glob(f"/proc/{pid}/task/*"):
+        with contextlib.suppress(OSError):
+            count += _number(f"{task}/status", "voluntary_ctxt_switches")
+    return count
+
+
+def _number(path: str, name: str) -> int:
+    with open(path) as file:
+        return next(int(line.split()[1]) for line in file if line.startswith(f"{name}:"))
+
+
 def measure(scratch: str, artefact: str, warm_up: int, window: int, say: Callable[[str], None]) -> str:
     if not network.available(lossy=False):
         return "Left out: it takes root and ip to make network namespaces.\n"
@@ -61,7 +79,8 @@ def measure(scratch: str, artefact: str, warm_up: int, window: int, say: Callabl
         memory = _idle(nodes, window)
         seconds, after = time.monotonic() - began, [_Reading.of(node) for node in nodes]
         rows = [_row(*columns, seconds) for columns in zip(nodes, before, after, memory)]
-    head = [f"idle for {window} s", "access log, requests a second", "requests at applications and login", "of a core", "RSS, MiB", "not of files", "backends up"]
+    head = [f"idle for {window} s", "access log, requests a second", "requests at applications and login", "of a core", "wake-ups a second"]
+    head += ["RSS, MiB", "anonymous", "PSS", "backends up"]
     busiest = (after[0].threads - before[0].threads).most_common(8)
     threads = [[name, f"{100 * used / seconds:.2f} %"] for name, used in busiest]
     return figures.table(head, rows) + "\n" + figures.table([f"threads of {NODES[0]}", "of a core"], threads)
@@ -85,7 +104,9 @@ def _row(node: UsualNode, before: _Reading, after: _Reading, memory: list[float]
         f"{(after.logged - before.logged) / seconds:.2f}",
         str(after.asked - before.asked),
         f"{100 * (after.cpu - before.cpu) / seconds:.2f} %",
+        f"{(after.wake_ups - before.wake_ups) / seconds:.0f}",
         f"{sum(memory) / len(memory):.0f} / {max(memory):.0f}",
         f"{rss_mib(node.outrider.pid, 'RssAnon'):.0f}",
+        f"{_number(f'/proc/{node.outrider.pid}/smaps_rollup', 'Pss') / 1024:.0f}",
         "{} of {}".format(*node.backends_up()),
     ]
