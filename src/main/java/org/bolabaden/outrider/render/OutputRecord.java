@@ -60,6 +60,11 @@ record OutputRecord(
                 : this;
     }
 
+    /** Returns true if the file that was written last differs from what the proxy has proven to run. */
+    boolean isAheadOfProxy() {
+        return written.isPresent() && live.isPresent() && !live.equals(structure) && !live.equals(written);
+    }
+
     OutputRecord aboutToWrite(RenderedOutput next) {
         return new OutputRecord(written, Optional.of(next.fingerprint()), structure, live, at, history);
     }

@@ -86,7 +86,7 @@ record ProxyReload(
             switch (outcome) {
                 case Reload.Outcome.Live live -> live(output, Optional.of(live.took()));
                 case Reload.Outcome.Idle idle
-                when idle.runs() && output.needsReload() ->
+                when idle.runs() && !output.rendered().liveIn(output.after()) ->
                     pending(output, "is written, but its proxy runs without it: " + idle.reason() + "; reload it");
                 case Reload.Outcome.Idle idle -> live(output, Optional.empty());
                 case Reload.Outcome.Failed failed -> failed(output, failed.reason());

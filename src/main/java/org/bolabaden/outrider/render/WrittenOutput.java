@@ -25,7 +25,15 @@ record WrittenOutput(
 
     /** Returns true if the proxy must read this output anew. */
     boolean needsReload() {
-        return reloadable() && !rendered.liveIn(after);
+        return reloadable() && (!rendered.liveIn(after) || followsUnprovenFile());
+    }
+
+    /**
+     * Returns true if this file took the place of one whose reload was never recorded. The proxy may run that other file, for
+     * example because Outrider was killed right after the reload. So a return to the last proven file needs a reload too.
+     */
+    private boolean followsUnprovenFile() {
+        return (now || before.writing().isPresent()) && before.isAheadOfProxy();
     }
 
     /** What changed in the file, in a few words. */

@@ -15,6 +15,8 @@ import org.bolabaden.outrider.render.Reload.Outcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OutputsReloadTest {
     @TempDir
@@ -277,6 +279,40 @@ class OutputsReloadTest {
         assertThat(node.apply().state()).isEqualTo(State.FAILED);
 
         assertThat(template.output()).hasContent("backend redis\n weight 100");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void theLastProvenFileIsReloadedAfterCrashesThatMayHaveLeftAnotherOneRunning(int crashes) throws IOException {
+        node.template("a.cfg", OutputsFixture.SOURCE);
+        node.apply();
+        node.crash = true;
+        node.model = TestModels.model(100, "redis", "crashed");
+        for (int crash = 0; crash < crashes; crash++) {
+            assertThatThrownBy(node::apply).hasMessage("crashed");
+            node.restart();
+            node.model = TestModels.model(100, "redis");
+        }
+        node.crash = false;
+        node.reloaded.clear();
+
+        assertThat(node.apply().state()).isEqualTo(State.LIVE);
+        assertThat(node.apply().state()).isEqualTo(State.LIVE);
+
+        assertThat(node.reloaded).hasSize(1);
+    }
+
+    @Test
+    void aPendingChangeThatIsTakenBackIsLiveThoughThereIsNoWayToReload() throws IOException {
+        node.template("a.cfg", OutputsFixture.SOURCE);
+        node.apply();
+        node.outcome = new Outcome.Idle("no way", true);
+        node.model = TestModels.model(100, "redis", "mail");
+        assertThat(node.apply().state()).isEqualTo(State.PENDING);
+
+        node.model = TestModels.model(100, "redis");
+
+        assertThat(node.apply().state()).isEqualTo(State.LIVE);
     }
 
     @Test
