@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import org.bolabaden.outrider.haproxy.HaproxyVersion;
 import org.bolabaden.outrider.haproxy.MasterSocket;
+import org.bolabaden.outrider.haproxy.PatientSocket;
 import org.bolabaden.outrider.haproxy.RuntimeSocket;
 
 /** The HAProxy of a node, with a master, running the files that the sidecar rendered. */
@@ -126,7 +127,7 @@ final class Edge implements AutoCloseable {
 
     String ask(String question) {
         try {
-            return new RuntimeSocket(socket().toString()).ask(question).getFirst();
+            return PatientSocket.ask(socket().toString(), question);
         } catch (IOException failed) {
             throw new AssertionError(failed);
         }

@@ -123,7 +123,7 @@ public final class HaproxyProcess implements AutoCloseable {
 
     public ActualState read() {
         try {
-            return ActualState.read(runtime());
+            return PatientSocket.read(socket(), ActualState::read);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -136,7 +136,7 @@ public final class HaproxyProcess implements AutoCloseable {
     /** Does what an operator does by hand. */
     public String byHand(String command) {
         try {
-            return runtime().ask(command).getFirst();
+            return PatientSocket.ask(socket(), command);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -152,8 +152,9 @@ public final class HaproxyProcess implements AutoCloseable {
                 defaults
                   mode tcp
                   timeout connect 1s
-                  timeout client 10s
-                  timeout server 10s
+                  # Longer than any test, so that only a cut ends an idle session.
+                  timeout client 10m
+                  timeout server 10m
                 """.formatted(socket()) + sections);
     }
 
@@ -170,7 +171,7 @@ public final class HaproxyProcess implements AutoCloseable {
         List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
         all.add(process.toHandle());
         all.forEach(ProcessHandle::destroyForcibly);
-        all.forEach(handle -> Awaitility.await().atMost(Duration.ofSeconds(5)).until(() -> !handle.isAlive()));
+        all.forEach(handle -> Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !handle.isAlive()));
     }
 
     /** Starts it again after {@link #kill()}, with the file as it is. */

@@ -294,12 +294,7 @@ class HaproxyReloadTest {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
                         Outcome.Live.class, live -> assertThat(live.doubt()).isEmpty());
-        // The socket's usual second is too short for a thousand servers on a busy machine.
-        ActualState actual = Awaitility.await()
-                .atMost(patient)
-                .pollDelay(Duration.ZERO)
-                .ignoreException(UncheckedIOException.class)
-                .until(haproxy::read, any -> true);
+        ActualState actual = haproxy.read();
         assertThat(actual.servers().values())
                 .filteredOn(server -> server.admin() == Admin.MAINT)
                 .hasSize(500);

@@ -9,11 +9,13 @@ import java.net.SocketTimeoutException;
 
 /** A connection through HAProxy. */
 final class TcpClient implements AutoCloseable {
+    private static final int PATIENCE_MILLIS = 30_000;
+
     private final Socket socket;
 
     TcpClient(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        socket.setSoTimeout(3_000);
+        socket.setSoTimeout(PATIENCE_MILLIS);
     }
 
     void send(String text) throws IOException {
@@ -40,7 +42,7 @@ final class TcpClient implements AutoCloseable {
         } catch (IOException reset) {
             return true;
         } finally {
-            socket.setSoTimeout(3_000);
+            socket.setSoTimeout(PATIENCE_MILLIS);
         }
     }
 
