@@ -3,7 +3,6 @@ package org.bolabaden.outrider.haproxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.haproxy.DrivenHaproxy.eventually;
 
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -258,17 +257,16 @@ class SessionShutdownTest {
             clients.add(client("in"));
             clients.add(client("in"));
             assertThat(clients).allMatch(one -> one.answered("x"));
+            long worker = switched.haproxy.read().worker().pid();
             switched.haproxy.reload();
             switched.submit(offered("b", 2 + 2 * trial));
 
             for (TcpClient client : clients) {
                 eventually(() -> assertThat(client.ended()).isTrue());
             }
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(30))
-                    // Whoever asks in the moment of a reload may get no answer at all.
-                    .ignoreExceptionsInstanceOf(UncheckedIOException.class)
-                    .until(() -> switched.haproxy.server(REDIS, "b:2").serving());
+            SwitchedHaproxy.awaitReloaded(switched.haproxy, worker);
+            eventually(() ->
+                    assertThat(switched.haproxy.server(REDIS, "b:2").serving()).isTrue());
             switched.reload();
             clients.clear();
             switched.apply(offered("a", 3 + 2 * trial));

@@ -91,8 +91,13 @@ final class SwitchedHaproxy implements AutoCloseable {
     static void reload(HaproxyProcess haproxy) throws Exception {
         long before = haproxy.read().worker().pid();
         haproxy.reload();
+        awaitReloaded(haproxy, before);
+    }
+
+    /** Waits until a new worker answers, and the master too. Until then the master would lose the signal for another reload. */
+    static void awaitReloaded(HaproxyProcess haproxy, long before) {
         MasterSocket master = new MasterSocket(haproxy.masterSocket(), Duration.ofSeconds(1));
-        // Whoever asks in the moment of a reload may get no answer at all.
+        // A question in the moment of a reload may get no answer at all.
         Awaitility.await()
                 .atMost(Duration.ofSeconds(10))
                 .ignoreExceptionsMatching(
