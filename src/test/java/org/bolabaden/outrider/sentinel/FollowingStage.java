@@ -147,6 +147,17 @@ final class FollowingStage implements AutoCloseable {
         return ((Primary.Offered) primary()).since();
     }
 
+    /** A majority is enough for an offer. A Sentinel that was never reached is neither reported lost at once, nor found. */
+    void awaitAllSentinels(RedisFleet fleet) {
+        await("all sentinels reached")
+                .atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> connector.sentinels().stream()
+                                .filter(ConnectionStatus::up)
+                                .count()
+                        == fleet.sentinels().size());
+    }
+
     Told awaitEvent(String name) {
         return awaitEvents(name, 1).getFirst();
     }

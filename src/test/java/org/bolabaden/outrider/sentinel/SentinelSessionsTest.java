@@ -39,6 +39,7 @@ class SentinelSessionsTest {
         try (RedisFleet fleet = RedisFleet.in(directory).start();
                 FollowingStage following = FollowingStage.of(directory, fleet)) {
             following.awaitOffered(fleet.primary());
+            following.awaitAllSentinels(fleet);
             SentinelProcess silent = fleet.sentinels().getFirst();
             Instant stopped = Instant.now();
 
@@ -58,6 +59,7 @@ class SentinelSessionsTest {
                 FollowingStage following = FollowingStage.of(directory, fleet)) {
             RedisProcess old = fleet.primary();
             following.awaitOffered(old);
+            following.awaitAllSentinels(fleet);
             for (SentinelProcess sentinel : fleet.sentinels()) {
                 sentinel.kill();
                 sentinel.start();
