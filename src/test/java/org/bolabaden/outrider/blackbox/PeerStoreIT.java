@@ -225,7 +225,8 @@ class PeerStoreIT {
         sidecar(5).awaitEvent("peer_store_back", any -> true);
         awaitDrained(number -> true, 3, true);
         awaitDrained(number -> true, 2, true);
-        assertThat(metric(5, "outrider_peer_store_up")).isEqualTo(1);
+        // On a busy machine, one late answer of the store sets it to 0 for a moment.
+        await().atMost(Sidecar.PATIENCE).until(() -> metric(5, "outrider_peer_store_up") == 1);
     }
 
     @ParameterizedTest

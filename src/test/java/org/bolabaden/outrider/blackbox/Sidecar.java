@@ -124,14 +124,18 @@ public final class Sidecar implements AutoCloseable {
         return this;
     }
 
-    /** Waits until its HTTP interface answers. */
+    /** Waits until its HTTP interface answers. A JVM needs seconds of CPU to start, which can take minutes on a busy machine. */
     public void awaitAnswer() {
-        await().atMost(PATIENCE).until(() -> {
-            if (!process.isAlive()) {
-                throw new AssertionError("ended with " + process.exitValue() + ": " + errors);
-            }
-            return isAnswering();
-        });
+        try {
+            await().atMost(PATIENCE.multipliedBy(4)).until(() -> {
+                if (!process.isAlive()) {
+                    throw new AssertionError("ended with " + process.exitValue() + ": " + errors);
+                }
+                return isAnswering();
+            });
+        } catch (ConditionTimeoutException never) {
+            throw new AssertionError("no answer after " + events + ", on standard error " + errors, never);
+        }
     }
 
     /** Starts it, and waits for nothing. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -134,14 +135,21 @@ class LikeOneHostIT {
 
     @Test
     void aRateLimitCountsEachVisitorOfTheCdnApartAndOverAllNodes() {
-        for (int number = 1; number <= 12; number++) {
-            Visit visit = Visit.of(Sites.url("forum")).with("X-Forwarded-For", "203.0.113." + number);
+        AtomicInteger visitors = new AtomicInteger();
+        // Traefik forgets its counts whenever it loads a file. Each attempt has twelve new visitors, and all must be
+        // counted.
+        Reports.eventually(() -> {
+            for (int count = 0; count < 12; count++) {
+                Visit visit = Visit.of(Sites.url("forum"))
+                        .with("X-Forwarded-For", "203.0.113." + (1 + visitors.getAndIncrement() % 250));
 
-            assertThat(fleet.nodes().reversed().stream()
-                            .map(node ->
-                                    fleet.visitor(Source.CDN).ask(node, visit).status()))
-                    .containsExactly(200, 200, 429);
-        }
+                assertThat(fleet.nodes().reversed().stream()
+                                .map(node -> fleet.visitor(Source.CDN)
+                                        .ask(node, visit)
+                                        .status()))
+                        .containsExactly(200, 200, 429);
+            }
+        });
     }
 
     @Test

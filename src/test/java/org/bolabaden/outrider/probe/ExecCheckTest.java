@@ -123,10 +123,13 @@ class ExecCheckTest {
     @Test
     void oneThatIsToldToEndMayTidyUp() throws Exception {
         Path tidied = directory.resolve("tidied");
-        ProbeResult result = engine.check(script("trap 'echo x > " + tidied + "; exit 0' TERM; sleep 303 & wait")
-                // The shell has to have started, and set its trap, by then.
-                .timeout(Duration.ofSeconds(2)));
-        assertThat(result.failure()).map(FailureReason::toString).contains("response_timeout");
+        Path trapped = directory.resolve("trapped");
+        String script = "trap 'echo x > " + tidied + "; exit 0' TERM; sleep 303 & echo x > " + trapped + "; wait";
+        // On a busy machine the timeout can come before the shell has set its trap.
+        for (int millis = 500; millis <= 8_000 && !Files.exists(trapped); millis *= 2) {
+            ProbeResult result = engine.check(script(script).timeout(Duration.ofMillis(millis)));
+            assertThat(result.failure()).map(FailureReason::toString).contains("response_timeout");
+        }
         assertThat(tidied).exists();
     }
 
