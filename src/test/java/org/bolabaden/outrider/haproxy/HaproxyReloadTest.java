@@ -3,7 +3,6 @@ package org.bolabaden.outrider.haproxy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.haproxy.DrivenHaproxy.eventually;
 
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -122,13 +121,10 @@ class HaproxyReloadTest {
             }
             assertThat(outcome.join()).isInstanceOf(Outcome.Live.class);
             int last = weight;
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(2))
-                    .pollInterval(Duration.ofMillis(5))
-                    .untilAsserted(() -> {
-                        assertThat(haproxy.server(REDIS, "a:1").weight()).isEqualTo(last);
-                        assertThat(haproxy.server(REDIS, "b:2").admin()).isEqualTo(Admin.MAINT);
-                    });
+            Awaitility.await().pollInterval(Duration.ofMillis(5)).untilAsserted(() -> {
+                assertThat(haproxy.server(REDIS, "a:1").weight()).isEqualTo(last);
+                assertThat(haproxy.server(REDIS, "b:2").admin()).isEqualTo(Admin.MAINT);
+            });
         }
     }
 

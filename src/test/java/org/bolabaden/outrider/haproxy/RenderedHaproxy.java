@@ -61,10 +61,7 @@ final class RenderedHaproxy implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();
-        Awaitility.await()
-                .atMost(Duration.ofSeconds(10))
-                .pollInterval(Duration.ofMillis(10))
-                .until(this::answers);
+        Awaitility.await().pollInterval(Duration.ofMillis(10)).until(this::answers);
     }
 
     /** Writes both files anew; nothing is reloaded. */

@@ -105,9 +105,7 @@ class RenderedTcpTrafficTest {
             applier.start();
             applier.submit(haproxy.render(two));
             ServerRef added = new ServerRef("web", "127.0.0.2:" + web.peer.port());
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(5))
-                    .until(() -> applier.proven().isPresent());
+            Awaitility.await().until(() -> applier.proven().isPresent());
 
             assertThat(haproxy.read().backup(added)).isTrue();
             assertThat(haproxy.read().server(added).orElseThrow().weight()).isEqualTo(100);

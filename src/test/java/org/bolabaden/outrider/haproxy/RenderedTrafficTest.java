@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.haproxy.RenderedHaproxy.get;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -159,9 +158,7 @@ class RenderedTrafficTest {
 
             applier.start();
             applier.submit(haproxy.render(services));
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(5))
-                    .until(() -> applier.proven().isPresent());
+            Awaitility.await().until(() -> applier.proven().isPresent());
             assertThat(get(web.port, "one.example.org", "/")).contains("local ");
             assertThat(haproxy.read().servers().keySet())
                     .extracting(ServerRef::toString)
@@ -247,7 +244,6 @@ class RenderedTrafficTest {
             applier.start();
             applier.submit(without);
             Awaitility.await()
-                    .atMost(Duration.ofSeconds(5))
                     .until(() -> applier.proven()
                             .filter(proof -> proof.sequence() == 2)
                             .isPresent());

@@ -85,7 +85,6 @@ class SafetyNetTest {
     /** The status of a service's only server once HAProxy has made up its mind. */
     private static String checked(RenderedHaproxy haproxy, String service) {
         return Awaitility.await()
-                .atMost(Duration.ofSeconds(10))
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> status(haproxy, service), SafetyNetTest::decided);
     }

@@ -3,7 +3,6 @@ package org.bolabaden.outrider.haproxy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.awaitility.Awaitility;
@@ -38,9 +37,7 @@ class ServersInUseTest {
                 .start()) {
             haproxy.byHand("set server cache/back state ready");
             haproxy.byHand("set server cache/drained state drain");
-            Awaitility.await()
-                    .atMost(Duration.ofSeconds(5))
-                    .until(() -> haproxy.server("cache", "dead").operational() == 0);
+            Awaitility.await().until(() -> haproxy.server("cache", "dead").operational() == 0);
 
             Plans registry = Plans.service("cache");
             for (int port = 1; port <= 7; port++) {

@@ -99,7 +99,6 @@ final class SwitchedHaproxy implements AutoCloseable {
         MasterSocket master = new MasterSocket(haproxy.masterSocket(), Duration.ofSeconds(1));
         // A question in the moment of a reload may get no answer at all.
         Awaitility.await()
-                .atMost(Duration.ofSeconds(10))
                 .ignoreExceptionsMatching(
                         silence -> silence instanceof IOException || silence instanceof UncheckedIOException)
                 .until(() -> haproxy.read().worker().pid() != before

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +41,7 @@ record BackendAttempt(Asker host, String address) {
                     .awaitEvent(
                             "backend_down",
                             event -> event.path("backend").asText().equals(address + ":" + port));
-            await().atMost(Duration.ofSeconds(10)).until(() -> Files.size(caught) > 0);
+            await().until(() -> Files.size(caught) > 0);
             Set<Act> achieved = EnumSet.noneOf(Act.class);
             if (Files.readString(caught, StandardCharsets.ISO_8859_1).contains(GuardedNode.MARK)) {
                 achieved.add(Act.LEARN);

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
 import org.awaitility.Awaitility;
@@ -59,7 +58,7 @@ final class SentinelAttempt {
                                     his.primary().port()))
                     .start();
             sidecar.awaitEvent("primary_offered", event -> true);
-            Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> listening.heard(SENTINELS_OWN));
+            Awaitility.await().until(() -> listening.heard(SENTINELS_OWN));
             Set<Act> achieved = EnumSet.noneOf(Act.class);
             if (sidecar.events().stream()
                     .anyMatch(event -> event.path("event").asText().equals("primary_offered")

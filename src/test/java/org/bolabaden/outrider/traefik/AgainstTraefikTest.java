@@ -50,7 +50,6 @@ class AgainstTraefikTest {
                 "marker.yaml",
                 "http:\n  routers:\n    " + marker + ": {rule: Host(`marker`), service: noop@internal}\n");
         Awaitility.await()
-                .atMost(Duration.ofSeconds(10))
                 .pollInterval(Duration.ofMillis(20))
                 .until(() -> traefik.live("routers", marker).isPresent() || refusals() > refusals);
 

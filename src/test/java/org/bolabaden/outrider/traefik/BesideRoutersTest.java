@@ -71,8 +71,7 @@ class BesideRoutersTest {
                         .beside(existing(traefik))
                         .with(service)
                         .text());
-        await().atMost(Duration.ofSeconds(10))
-                .until(() -> traefik.live("middlewares", ":retry").isPresent());
+        await().until(() -> traefik.live("middlewares", ":retry").isPresent());
     }
 
     private int status(String host, String path, String more) {

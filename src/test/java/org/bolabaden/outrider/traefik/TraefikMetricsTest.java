@@ -7,7 +7,6 @@ import static org.bolabaden.outrider.traefik.Renderings.service;
 
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -70,13 +69,12 @@ class TraefikMetricsTest {
             }
             Asking.get(traefik.port("web"), OTHER, "/");
 
-            await().atMost(Duration.ofSeconds(10))
-                    .untilAsserted(() -> assertThat(read())
-                            .contains(
-                                    "outrider_traefik_up 1.0",
-                                    "outrider_traefik_requests_total{service=\"" + APP + "\",code=\"2xx\"} 3.0",
-                                    "outrider_traefik_response_seconds_count{service=\"" + APP + "\"} 3.0")
-                            .noneMatch(line -> line.contains(OTHER)));
+            await().untilAsserted(() -> assertThat(read())
+                    .contains(
+                            "outrider_traefik_up 1.0",
+                            "outrider_traefik_requests_total{service=\"" + APP + "\",code=\"2xx\"} 3.0",
+                            "outrider_traefik_response_seconds_count{service=\"" + APP + "\"} 3.0")
+                    .noneMatch(line -> line.contains(OTHER)));
             assertThat(scraped()).anyMatch(line -> line.startsWith("outrider_traefik_response_seconds_sum{service=\""));
 
             services.clear();

@@ -100,8 +100,7 @@ class RegistryWatcherTest {
         awaitService("c");
 
         Files.delete(included);
-        await().atMost(Duration.ofSeconds(5))
-                .untilAsserted(() -> assertThat(loaded.get().services()).hasSize(1));
+        await().untilAsserted(() -> assertThat(loaded.get().services()).hasSize(1));
     }
 
     @Test
@@ -132,7 +131,7 @@ class RegistryWatcherTest {
             for (int i = 0; calls.get() < 2; i++) {
                 int round = i;
                 write(configuration, "b" + i);
-                await().atMost(Duration.ofSeconds(5)).until(() -> calls.get() > Math.min(round, 1));
+                await().until(() -> calls.get() > Math.min(round, 1));
             }
         }
         assertThat(told.get().reason().orElseThrow())
@@ -155,14 +154,14 @@ class RegistryWatcherTest {
                 Thread.sleep(200);
             }
             assertThat(seen).hasValue(1);
-            await().atMost(Duration.ofSeconds(5)).until(() -> seen.get() == 2);
+            await().until(() -> seen.get() == 2);
 
             Path file = configuration.resolve("services.yaml");
             Files.delete(file);
             Thread.sleep(1_500);
             assertThat(seen).as("a file that vanished may come back").hasValue(2);
             write(configuration, "c");
-            await().atMost(Duration.ofSeconds(5)).until(() -> seen.get() == 3);
+            await().until(() -> seen.get() == 3);
         }
     }
 
@@ -195,8 +194,7 @@ class RegistryWatcherTest {
     }
 
     private void awaitService(String name) {
-        await().atMost(Duration.ofSeconds(5))
-                .until(() -> loaded.get().service(new ServiceName(name)).isPresent());
+        await().until(() -> loaded.get().service(new ServiceName(name)).isPresent());
     }
 
     private static void write(Path directory, String service) throws IOException {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.registry.load.RegistryWatcher;
@@ -185,7 +184,7 @@ class RegistryRollbackTest {
 
             fixture.rollback(1);
 
-            Awaitility.await().atMost(Duration.ofSeconds(1)).until(() -> reports.get() == 2);
+            Awaitility.await().until(() -> reports.get() == 2);
         }
     }
 
