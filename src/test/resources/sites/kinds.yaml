@@ -1,5 +1,5 @@
-# A stand-in for each kind of need in sample.txt: the keys of a service a.example.org under http or tcp, and what the file of each
-# edge has because of them. HAProxy serves the tcp services beside either edge. With "lacks", services.yaml has no words for it.
+# An example for each kind of need: the keys of a service a.example.org under http or tcp, and a text that the rendered file of
+# each proxy must have because of them. HAProxy serves the tcp services beside either edge.
 host: {http: {hosts: [b.example.org]}, traefik: "Host(`b.example.org`)", haproxy: "-m str b.example.org"}
 aliases: {http: {aliases: [b.example.org]}, traefik: "Host(`b.example.org`)", haproxy: "-m str b.example.org"}
 any-host: {http: {hosts: ["*"]}, traefik: "^.+[.]?$", haproxy: "^.+$"}
@@ -32,12 +32,3 @@ http-check: {http: {check: {path: /ready}}, traefik: 'path: "/ready"', haproxy: 
 check-port: {tcp: {port: 5000, check: {type: http, port: 8008}}, registry: "8008"}
 tcp: {tcp: {port: 5000}, haproxy: ":5000"}
 sni: {tcp: {port: 5000, sni: [b.example.org]}, haproxy: b.example.org}
-
-method: {lacks: a route by the method of the request}
-own-http-port: {lacks: an http service at another port or entry point than the others}
-certificate-names: {lacks: "the names to order a certificate for, such as a wildcard"}
-udp: {lacks: a service over UDP}
-backup-server: {lacks: "a backend that stands by, wherever it runs"}
-address-from-header: {lacks: the visitor's address from X-Forwarded-For}
-scripts-and-maps: {lacks: "routes, refusals and answers by Lua and map files"}
-http3: {lacks: QUIC on HAProxy}

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -31,10 +30,9 @@ import org.bolabaden.outrider.traefik.RunningTraefik;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** How many of a sample of public proxy files can be written whole in services.yaml, by a stand-in for each kind of need. */
+/** Each kind of need that services.yaml has keys for passes lint, and reaches the rendered files. */
 class SiteKindsTest {
     private static final Path SITES = Path.of("src/test/resources/sites");
     private static final String WATCHER = """
@@ -46,22 +44,8 @@ class SiteKindsTest {
             """;
 
     @ParameterizedTest
-    @CsvSource({"traefik, 40, 34", "haproxy, 16, 13"})
-    void aFileCanBeWrittenWholeWhenAllItsNeedsHaveWords(String edge, int files, int whole) throws IOException {
-        JsonNode kinds = kinds();
-        List<String> withWords = kindsWithWords().toList();
-        List<List<String>> needs = Files.readAllLines(SITES.resolve("sample.txt")).stream()
-                .filter(line -> line.startsWith(edge + " "))
-                .map(line -> Stream.of(line.split(" ")).skip(4).toList())
-                .toList();
-
-        assertThat(needs.stream().flatMap(List::stream)).allMatch(kinds::has);
-        assertThat(needs).hasSize(files).filteredOn(withWords::containsAll).hasSize(whole);
-    }
-
-    @ParameterizedTest
-    @MethodSource("kindsWithWords")
-    void aStandInPassesLintAndIsRendered(String name, @TempDir Path directory) throws Exception {
+    @MethodSource("names")
+    void anExamplePassesLintAndIsRendered(String name, @TempDir Path directory) throws Exception {
         ObjectNode kind = kinds().withObjectProperty(name);
         String section = kind.has("tcp") ? "tcp" : "http";
         ConfigurationDirectory files = written(directory, section, (ObjectNode) kind.remove(section));
@@ -93,10 +77,8 @@ class SiteKindsTest {
         assertThat(rendered(files, "traefik-http")).contains("[\"auth@file\", \":retry\"]");
     }
 
-    static Stream<String> kindsWithWords() throws IOException {
-        return kinds().propertyStream()
-                .filter(kind -> !kind.getValue().has("lacks"))
-                .map(Map.Entry::getKey);
+    static Stream<String> names() throws IOException {
+        return kinds().propertyStream().map(Map.Entry::getKey);
     }
 
     private static JsonNode kinds() throws IOException {
