@@ -24,7 +24,10 @@ public record Outcome(
         Duration convergence,
         List<Request> visits,
         long lostWrites) {
+    // From the start of Traefik's process to its first good answer. It listens only for the last part of that time.
     private static final long DOOR_MILLIS = 3_000;
+    // A check every 2 s finds a silent node within 3.3 s. The rest is for Traefik's file and for a busy machine.
+    private static final long SILENCE_MILLIS = 5_000;
     // From a verdict to a Traefik that has read it: its providersThrottleDuration, and a write.
     private static final long FILE_MILLIS = 500;
 
@@ -82,14 +85,14 @@ public record Outcome(
         return visits.stream().filter(which).count();
     }
 
-    /** Every request that began after it happened, for a site that somebody still had, was answered. */
+    /** Asserts that every request for these sites that began after the fault was answered. */
     public Outcome lostNothingOf(String... sites) {
         return lostNothingUnless(visit -> false, sites);
     }
 
     /**
-     * The same, but for those who come in by a Traefik that has just been started, which no sidecar can help: it opens its doors
-     * before it has read its files, and answers with 404 or a certificate of its own.
+     * Like {@link #lostNothingOf}, but excuses a Traefik that has just started, until it has served that URL once. Traefik listens
+     * before it has read its files, and answers with 404 or its default certificate meanwhile.
      */
     public Outcome lostNothingButAtTheDoorOf(Door started, String... sites) {
         long since = started.traefikSince();
@@ -97,8 +100,8 @@ public record Outcome(
     }
 
     /**
-     * The same, but for those whose node handed them on to the one that had just fallen silent, over a connection that it kept
-     * from before: before anybody could know, and what was sent is never sent twice.
+     * Like {@link #lostNothingOf}, but excuses requests that went over a kept connection to a node that had just fallen silent,
+     * until a check could notice that. A request that was sent is never sent twice.
      */
     public Outcome lostNothingButWhatWasHandedOn(String... sites) {
         return lostNothingUnless(this::wasHandedOn, sites);
@@ -112,14 +115,23 @@ public record Outcome(
 
     private boolean wasHandedOn(Request visit) {
         return visit.outcome().equals("cut:SocketTimeoutException")
-                && visit.began() <= happened + convergence.toMillis() + FILE_MILLIS;
+                && visit.began() <= happened + convergence.toMillis() + FILE_MILLIS
+                && visit.began() <= done + SILENCE_MILLIS;
     }
 
-    private static boolean cameTooEarly(Request visit, Door started, long since) {
+    private boolean cameTooEarly(Request visit, Door started, long since) {
         return visit.address().equals(started.address())
                 && visit.began() >= since
                 && visit.began() <= since + DOOR_MILLIS
-                && (visit.outcome().equals("404") || visit.outcome().startsWith("cut"));
+                && (visit.outcome().equals("404") || visit.outcome().startsWith("cut"))
+                && visits.stream().noneMatch(earlier -> earlier.began() >= since && wasServedBefore(earlier, visit));
+    }
+
+    private static boolean wasServedBefore(Request earlier, Request visit) {
+        return !earlier.failed()
+                && earlier.address().equals(visit.address())
+                && earlier.asked().equals(visit.asked())
+                && earlier.ended() < visit.began();
     }
 
     /** The same, but for those who came in by that node: what is slow to everybody is slow, or too late, for them. */
