@@ -27,16 +27,20 @@ final class KeySearch {
     /** Of SEC1 keys on P-256, whose secret is the 32 bytes after the first seven. */
     KeySearch(List<TestAuthority.Issued> issued) {
         for (TestAuthority.Issued one : issued) {
-            String sec1 = one.key()
-                    .substring(one.key().indexOf("-----BEGIN EC PRIVATE"))
-                    .replaceAll("-----.*-----", "");
-            byte[] secret = Arrays.copyOfRange(Base64.getMimeDecoder().decode(sec1), 7, 39);
+            byte[] secret = secret(one);
             signs.add(HexFormat.of().formatHex(secret, 0, PART));
             // In a longer text the secret may begin at any of the three bytes that four characters stand for.
             for (int skipped = 0; skipped < 3; skipped++) {
                 signs.add(Base64.getEncoder().encodeToString(Arrays.copyOfRange(secret, skipped, skipped + PART + 1)));
             }
         }
+    }
+
+    static byte[] secret(TestAuthority.Issued issued) {
+        String sec1 = issued.key()
+                .substring(issued.key().indexOf("-----BEGIN EC PRIVATE"))
+                .replaceAll("-----.*-----", "");
+        return Arrays.copyOfRange(Base64.getMimeDecoder().decode(sec1), 7, 39);
     }
 
     /** The names of the texts that hold one of the keys. */

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -188,17 +189,21 @@ class SharedCertificatesIT {
                         .hasSize(3));
         // An error about a key is the likeliest place for a leak.
         String cut = all.issued.getLast().key();
-        alder.write("import/cut.key", cut.substring(0, cut.length() - 20));
+        // Outrider repeats the file's name. A decoy key in that name shows that the search finds a key in real outputs.
+        TestAuthority.Issued decoy = all.authority.issue("decoy.example.org");
+        String name = HexFormat.of().formatHex(KeySearch.secret(decoy), 0, 20) + "-cut.key";
+        alder.write("import/" + name, cut.substring(0, cut.length() - 20));
         await().atMost(Daemon.PATIENCE).until(() -> alder.outrider().log().contains("cut.key"));
         Map<String, String> outputs = outputs();
-        outputs.put("planted", "{\"reason\": \"" + all.issued.getFirst().key().replace("\n", "\\n") + "\"}");
         KeySearch search = new KeySearch(all.issued);
 
         assertThat(outputs.get("alder certificates"))
                 .contains("imported by cedar", "held by alder, birch, cedar", "cut.key is not imported");
         assertThat(outputs.get("alder certificates --renew " + SHOP)).contains("renew it there");
         assertThat(outputs.get("birch render --dry-run --diff")).doesNotContain("cannot");
-        assertThat(search.in(outputs)).containsExactly("planted");
+        assertThat(new KeySearch(List.of(decoy)).in(outputs))
+                .contains("alder log", "alder certificates", "alder /api/v1/certificates");
+        assertThat(search.in(outputs)).isEmpty();
         for (FleetNode node : all.fleet.nodes()) {
             assertThat(search.in(KeySearch.files(node.directory())))
                     .anyMatch(file -> file.contains("outrider-certificates"))
@@ -208,13 +213,14 @@ class SharedCertificatesIT {
         }
     }
 
-    /** Every route of each node, and the commands that show files or certificates. */
+    /** The log and every route of each node, and the commands that show files or certificates. */
     private static Map<String, String> outputs() {
         Map<String, String> outputs = new TreeMap<>();
         for (FleetNode node : all.fleet.nodes()) {
             List<String> routes = new ArrayList<>(List.of("/", "/metrics"));
             node.outrider().json("/openapi.json").path("paths").fieldNames().forEachRemaining(routes::add);
             assertThat(routes).contains("/api/v1/certificates");
+            outputs.put(node + " log", node.outrider().log());
             for (String route : routes) {
                 String path = route.replace(
                                 "{fingerprint}", all.issued.getLast().fingerprint())
