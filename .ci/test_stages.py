@@ -1,4 +1,4 @@
-"""The summary of ./verify names each test that passed only at its second try."""
+"""The summary of ./verify names each test that was skipped, or that passed only at its second try."""
 
 import pathlib
 import subprocess
@@ -26,7 +26,11 @@ Expecting any elements of:
 
 
 def second_tries(log: str) -> list[str]:
-    script = f'set -euo pipefail; say() {{ :; }}; . "{STAGES}"; stage jvm printf %s "$1" >/dev/null; print_second_tries'
+    return printed('stage jvm printf %s "$1" >/dev/null; print_second_tries', log)
+
+
+def printed(commands: str, log: str = "") -> list[str]:
+    script = f'set -euo pipefail; say() {{ :; }}; . "{STAGES}"; {commands}'
     with tempfile.TemporaryDirectory() as directory:
         done = subprocess.run(["bash", "-c", script, "-", log], cwd=directory, capture_output=True, text=True, check=True)
     return done.stdout.splitlines()
@@ -44,3 +48,19 @@ class SecondTries(unittest.TestCase):
 
     def test_a_run_without_any_says_so(self):
         self.assertEqual(second_tries("[INFO] Tests run: 12\n"), ["verify: no test needed a second try"])
+
+
+class Skipped(unittest.TestCase):
+    # A function that starts a program, as the stages of ./verify are.
+    SKIP = """skip() { sh -c 'echo "PageIT: no chromium" | tee -a "$OUTRIDER_SKIPPED" >>"$OUTRIDER_SKIPPED"'; }; """
+
+    def test_each_is_named_once_with_its_stage_and_reason(self):
+        stages = "{ begin acceptance skip; stage native skip; stage unit true; stage acceptance await acceptance; } >/dev/null"
+        self.assertEqual(
+            printed(f"{self.SKIP}{stages}; print_skipped"),
+            ["verify: skipped: native: PageIT: no chromium", "verify: skipped: acceptance: PageIT: no chromium"],
+        )
+
+    def test_what_an_earlier_run_skipped_is_not_named(self):
+        stages = "{ (stage unit skip); stage unit true; } >/dev/null"
+        self.assertEqual(printed(f"{self.SKIP}{stages}; print_skipped"), ["verify: no test was skipped"])

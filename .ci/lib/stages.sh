@@ -3,16 +3,18 @@
 
 summary=()
 second_tries=()
+skipped=()
 failed=no
 declare -A begun=()
 
 # Runs a stage and notes how it ended; fails when it does.
 attempt() { # NAME COMMAND...
-    local name=$1 log=target/verify-$1.log began=$SECONDS outcome=passed took totals flake
+    local name=$1 log=target/verify-$1.log began=$SECONDS outcome=passed took totals flake test
     shift
     say "$name: $*"
     mkdir -p target
-    "$@" </dev/null 2>&1 | tee "$log" || outcome=FAILED
+    if [ "$1" != await ]; then : >"$(skipped_file "$name")"; fi
+    OUTRIDER_SKIPPED=$(skipped_file "$name") "$@" </dev/null 2>&1 | tee "$log" || outcome=FAILED
     took="in $((SECONDS - began)) s"
     if [ "$1" = await ]; then took="in $(cut -d' ' -f2 "target/.verify-$name.end") s, $((SECONDS - began)) s of them awaited"; fi
     summary+=("$(printf '%-10s %s %s' "$name" $outcome "$took")")
@@ -23,7 +25,23 @@ attempt() { # NAME COMMAND...
     while IFS= read -r flake; do
         second_tries+=("$name: $flake")
     done < <(sed -n '/^\[WARNING\] Flakes: *$/,/Tests run:/s/^\[WARNING\] \([a-z0-9]*\.\)\{2,\}\([A-Z].*\)$/\2/p' "$log")
+    while IFS= read -r test; do
+        skipped+=("$name: $test")
+    done < <(sort -u "$(skipped_file "$name")")
     [ $outcome = passed ]
+}
+
+# The tests append a line to this file for each test that they skip (SkippedTests.java).
+skipped_file() { # NAME
+    echo "$PWD/target/verify-$1.skipped"
+}
+
+print_skipped() {
+    if [ ${#skipped[@]} = 0 ]; then
+        echo "verify: no test was skipped"
+    else
+        printf 'verify: skipped: %s\n' "${skipped[@]}"
+    fi
 }
 
 print_second_tries() {
@@ -46,10 +64,11 @@ begin() { # NAME COMMAND...
     say "$name: runs meanwhile, see target/verify-$name.meanwhile.log"
     mkdir -p target
     rm -f "target/.verify-$name.end"
+    : >"$(skipped_file "$name")"
     set -m
     (
         began=$SECONDS outcome=0
-        "$@" || outcome=$?
+        OUTRIDER_SKIPPED=$(skipped_file "$name") "$@" || outcome=$?
         echo "$outcome $((SECONDS - began))" >"target/.verify-$name.end"
     ) </dev/null >"target/verify-$name.meanwhile.log" 2>&1 &
     begun[$name]=$!

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** OpenTelemetry's own collector, which {@code ./verify --versions} builds, with a path before its routes as hosted ones have. */
-@EnabledIfSystemProperty(named = "outrider.otelcol", matches = ".+")
 class CollectorIT {
 
     @Test
+    @EnabledIfSystemProperty(named = "outrider.otelcol", matches = ".+", disabledReason = "./verify --versions runs it")
     void takesSeriesEventsAndTracesAndAgainAfterItsRestart(@TempDir Path directory) throws Exception {
         int port = FreePorts.next();
         Path configuration = Files.writeString(directory.resolve("collector.yaml"), """

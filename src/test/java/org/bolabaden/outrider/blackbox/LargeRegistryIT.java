@@ -94,7 +94,10 @@ class LargeRegistryIT {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "outrider.artefact", matches = "native")
+    @EnabledIfSystemProperty(
+            named = "outrider.artefact",
+            matches = "native",
+            disabledReason = "it measures the native executable")
     void whatOnlyTheStartNeededOfTheExecutableDoesNotStayResident() {
         sidecar.services(services(10)).start();
 

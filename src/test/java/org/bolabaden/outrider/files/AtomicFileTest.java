@@ -100,7 +100,7 @@ class AtomicFileTest {
 
     @Test
     void anOwnerThatCannotBeKeptIsAnErrorAndTheOldFileStays() throws Exception {
-        assumeThat(root()).isTrue();
+        assumeThat(root()).as("needs root").isTrue();
         Path file = Files.writeString(directory.resolve("a.cfg"), "old");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
 

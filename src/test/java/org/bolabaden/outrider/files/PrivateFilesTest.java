@@ -74,7 +74,7 @@ class PrivateFilesTest {
 
     @Test
     void whatBelongsToSomebodyElseIsNamed() throws Exception {
-        assumeThat(System.getProperty("user.name")).isEqualTo("root");
+        assumeThat(System.getProperty("user.name")).as("needs root").isEqualTo("root");
 
         Process unprivileged = new ProcessBuilder(
                         "setpriv",

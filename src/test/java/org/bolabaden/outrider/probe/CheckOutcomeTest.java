@@ -158,9 +158,11 @@ class CheckOutcomeTest {
 
     @Test
     void ipv6AddressesAreReachedToo() throws Exception {
-        assumeTrue(NetworkInterface.networkInterfaces()
-                .flatMap(NetworkInterface::inetAddresses)
-                .anyMatch(address -> address instanceof Inet6Address && address.isLoopbackAddress()));
+        assumeTrue(
+                NetworkInterface.networkInterfaces()
+                        .flatMap(NetworkInterface::inetAddresses)
+                        .anyMatch(address -> address instanceof Inet6Address && address.isLoopbackAddress()),
+                "this machine has no IPv6");
         try (TestingHttpServer server = TestingHttpServer.on("::1", TestingHttpServer.status(200, ""))) {
             assertThat(engine.outcome(Backends.at("::1", server.port()).timeout(LONG)))
                     .isEqualTo("passed");

@@ -12,6 +12,7 @@ record SmallDisk(Path at) implements AutoCloseable {
     static SmallDisk on(Path at) throws IOException {
         Files.createDirectories(at);
         assumeThat(run("mount", "-t", "tmpfs", "-o", "size=64k", "outrider-test", at.toString()))
+                .as("mounting a small disk needs root")
                 .as("tmpfs can be mounted")
                 .isZero();
         return new SmallDisk(at);

@@ -89,7 +89,10 @@ class SimulationTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "outrider.simulation.steps", matches = "[0-9]+")
+    @EnabledIfSystemProperty(
+            named = "outrider.simulation.steps",
+            matches = "[0-9]+",
+            disabledReason = "./verify --simulate runs it")
     void millionsOfStepsBreakNoRule() throws IOException {
         LongRun run =
                 new LongRun(Long.getLong("outrider.simulation.steps"), Long.getLong("outrider.simulation.seed", 1));

@@ -14,13 +14,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Our shapes against Traefik's own reference and the schema that editors use, where they lie beside the checkout. */
+/** Compares Outrider's checks of a dynamic file with Traefik's own reference, and with SchemaStore's schema. */
 @Tag("slow")
 class ReferenceTest {
     private static final Pattern KEY = Pattern.compile("^( *(?:- )?)([A-Za-z0-9]+):(.*)$");
@@ -30,12 +29,11 @@ class ReferenceTest {
 
     @BeforeAll
     static void load() throws IOException {
-        Path data = Stream.of("../shared/data", "../../shared/data")
-                .map(Path::of)
-                .filter(Files::isDirectory)
-                .findFirst()
-                .orElse(null);
-        Assumptions.assumeTrue(data != null, "the reference data is not beside the checkout");
+        String directory = System.getenv("OUTRIDER_TRAEFIK_REFERENCE");
+        Assumptions.assumeTrue(
+                directory != null,
+                "needs two files of other projects: set OUTRIDER_TRAEFIK_REFERENCE, see docs/development/testing.md");
+        Path data = Path.of(directory);
         lines = Files.readAllLines(data.resolve("traefik-v3.6.24-dynamic-reference.yaml"));
         schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
                 .getSchema(Files.readString(data.resolve("traefik-v3-file-provider.schema.json")));

@@ -185,7 +185,7 @@ class ChannelsTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "outrider.ntfy", matches = ".+")
+    @EnabledIfSystemProperty(named = "outrider.ntfy", matches = ".+", disabledReason = "./verify --versions runs it")
     void aRealNtfyTakesAMassFailureAsAText() throws Exception {
         int port = FreePorts.next();
         try (var _ = new RunningServer(

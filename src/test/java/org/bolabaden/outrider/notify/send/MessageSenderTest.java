@@ -246,7 +246,8 @@ class MessageSenderTest {
 
     @Test
     void mailIsTakenByAMailServer() throws Exception {
-        Assumptions.assumeTrue(MailServer.isInstalled());
+        Assumptions.assumeTrue(
+                MailServer.isInstalled(), "aiosmtpd is absent: install the Debian package python3-aiosmtpd");
         try (MailServer smtp = new MailServer(directory)) {
             Outcome outcome = courier.deliver(oneDown(), mail(smtp, MailTls.NONE, Optional.empty(), Optional.empty()));
 
@@ -265,7 +266,8 @@ class MessageSenderTest {
 
     @Test
     void mailIsSentOverVerifiedTlsAlone() throws Exception {
-        Assumptions.assumeTrue(MailServer.isInstalled());
+        Assumptions.assumeTrue(
+                MailServer.isInstalled(), "aiosmtpd is absent: install the Debian package python3-aiosmtpd");
         Path certificate = certificateOf("localhost");
         try (MailServer smtp =
                 new MailServer(directory, "--tlscert", certificate.toString(), "--tlskey", key().toString())) {
@@ -280,7 +282,8 @@ class MessageSenderTest {
 
     @Test
     void aMailServerWithACertificateOfAnotherNameIsSentNothing() throws Exception {
-        Assumptions.assumeTrue(MailServer.isInstalled());
+        Assumptions.assumeTrue(
+                MailServer.isInstalled(), "aiosmtpd is absent: install the Debian package python3-aiosmtpd");
         Path certificate = certificateOf("elsewhere.example.org");
         try (MailServer smtp =
                 new MailServer(directory, "--tlscert", certificate.toString(), "--tlskey", key().toString())) {
