@@ -13,12 +13,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Artefact.BOTH)
 class OracleIT {
     private static final String ROUNDS = "1002/3.6/PROXY/50, 1015/3.7/HEADERS/40, 1016/3.7/PROXY/40, 1013/3.6/MIXED/30";
+    /** Where the native executable passes all rounds, {@code ./verify} gives the JVM build only the first. */
+    private static final int MOST_ROUNDS = Integer.getInteger("outrider.oracle.rounds", Integer.MAX_VALUE);
 
     @Test
     void noNodeIsEasierThanOneTraefikAndByTheProxyHopAllAnswerTheSame(@TempDir Path directory) {
         Oracle oracle = new Oracle(directory);
 
-        List<String> failures = oracle.run(Round.parseAll(ROUNDS));
+        List<String> failures =
+                oracle.run(Round.parseAll(ROUNDS).stream().limit(MOST_ROUNDS).toList());
 
         assertThat(failures).isEmpty();
         // A fleet that shares nothing would pass both rules.
