@@ -43,6 +43,8 @@ class BrokenPushIT {
     private Sidecar sidecar;
     private String oldest;
     private int round = 7300;
+    /** Whether the last case ended with a good commit that is live, from which the next case can start. */
+    private boolean endedWell;
 
     /** A push, and what the report of it says. */
     private record Kind(String name, String says, Consumer<GitRepository> push) {
@@ -218,7 +220,10 @@ class BrokenPushIT {
     @ParameterizedTest(name = "{0}")
     @MethodSource("kinds")
     void aBrokenPushChangesNothingAndIsToldAndTheNextGoodOneIsLive(Kind kind) {
-        awaitLive(good());
+        if (!endedWell) {
+            awaitLive(good());
+        }
+        endedWell = false;
         String version = registry().path("version").asText();
         int before = sidecar.events().size();
 
@@ -244,6 +249,7 @@ class BrokenPushIT {
 
         awaitLive(good());
         assertThat(registry().path("version").asText()).isNotEqualTo(version);
+        endedWell = true;
     }
 
     private void awaitLive(String commit) {
