@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.bolabaden.outrider.process.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +51,7 @@ class BindCheckTest {
     @Test
     void aBindOfTwoFilesOrOfOneTwiceIsAProblem() throws Exception {
         Candidates candidates = new Candidates(directory);
-        int port = freePort();
+        int port = FreePorts.next();
 
         assertThat(check().problems(List.of(
                         candidates.builtin("a.cfg", "bind :" + port + "\nbind *:" + port + "\n"),
@@ -152,12 +153,6 @@ class BindCheckTest {
             } catch (IOException closed) {
                 return;
             }
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket probe = new ServerSocket(0)) {
-            return probe.getLocalPort();
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.render.CheckModel;
 import org.bolabaden.outrider.render.HaproxyModel;
 import org.bolabaden.outrider.render.HopModel;
@@ -37,7 +38,7 @@ class HeldPortsTest {
     @Test
     void theOthersAreServedWithoutItUntilThePortIsFree() throws Exception {
         int taken;
-        int free = freePort();
+        int free = FreePorts.next();
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             taken = other.getLocalPort();
             String text = rendered(taken, free, "");
@@ -108,11 +109,5 @@ class HeldPortsTest {
                 "",
                 new RoutersModel(true, true, true, 0, "", List.of(), List.of(), "", null, null, ""),
                 SiteModel.PLAIN);
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket probe = new ServerSocket(0)) {
-            return probe.getLocalPort();
-        }
     }
 }

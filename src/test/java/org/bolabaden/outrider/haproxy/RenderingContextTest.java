@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.render.HaproxyModel;
 import org.bolabaden.outrider.render.HopModel;
 import org.bolabaden.outrider.render.Ipv6Model;
@@ -32,7 +33,7 @@ class RenderingContextTest {
 
     @Test
     void aPortAloneIsBoundForBothFamiliesAndAnAddressStaysAsItIs() throws Exception {
-        int port = freePort();
+        int port = FreePorts.next();
 
         assertThat(binds(":" + port, "", false)).containsExactly(":" + port, "[::]:" + port + " v6only");
         assertThat(binds("*:" + port, "", false)).containsExactly("*:" + port);
@@ -123,11 +124,5 @@ class RenderingContextTest {
                 .complete(
                         model, new PreviousOutput(input, Path.of("/nowhere/a.cfg"), Optional.of(file), List::of, force))
                 .haproxy();
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket probe = new ServerSocket(0)) {
-            return probe.getLocalPort();
-        }
     }
 }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.observe.PrometheusTextWriter;
 import org.bolabaden.outrider.plan.Plan;
+import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -126,10 +126,7 @@ class TrafficMetricsTest {
 
     @Test
     void aServerThatRefusesIsCountedAsThat() throws IOException {
-        int closed;
-        try (ServerSocket gone = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            closed = gone.getLocalPort();
-        }
+        int closed = FreePorts.next();
         drive(
                 HaproxyProcess.of(HaproxyVersion.V2_6).frontend("in", "db").backend("db", "retries 2", server(closed)),
                 Plans.service("db").ready("127.0.0.1", closed).plan());

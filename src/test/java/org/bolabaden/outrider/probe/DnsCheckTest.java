@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.registry.Check;
 import org.bolabaden.outrider.registry.Check.Dns.RecordType;
 import org.bolabaden.outrider.registry.Check.Dns.Transport;
@@ -107,7 +108,7 @@ class DnsCheckTest {
 
     @Test
     void aPortWhereNobodyListensRefusesAsOverTcp() throws Exception {
-        ProbeResult result = engine.check(asking(freeUdpPort()));
+        ProbeResult result = engine.check(asking(FreePorts.next()));
         assertThat(result.failure()).map(FailureReason::toString).contains("refused");
         assertThat(result.answered()).isTrue();
     }
@@ -184,12 +185,6 @@ class DnsCheckTest {
         } catch (IOException closed) {
             // The test is over.
             assertThat(server.isClosed()).isTrue();
-        }
-    }
-
-    private static int freeUdpPort() throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"))) {
-            return socket.getLocalPort();
         }
     }
 }

@@ -1,15 +1,13 @@
 package org.bolabaden.outrider.probe;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.registry.AddressRule;
 import org.bolabaden.outrider.registry.Backend;
 import org.bolabaden.outrider.registry.NodeName;
@@ -71,11 +69,7 @@ final class EngineFixture implements AutoCloseable {
 
     /** A port of 127.0.0.1 where nobody listens. */
     static int closedPort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return FreePorts.next();
     }
 
     @Override
