@@ -123,7 +123,9 @@ class LogPipelinesIT {
 
     private static List<String> lines(Path file) {
         try {
-            return Files.exists(file) ? Files.readAllLines(file) : List.of();
+            String written = Files.exists(file) ? Files.readString(file) : "";
+            // The proxy may be in the middle of its last line.
+            return written.substring(0, written.lastIndexOf('\n') + 1).lines().toList();
         } catch (IOException failed) {
             throw new AssertionError(failed);
         }
