@@ -113,8 +113,7 @@ class PassiveChecksTest {
     }
 
     private Map<String, ServerCounters> counters() throws IOException {
-        return ServerCounters.parse(
-                haproxy.runtime().ask(ServerCounters.QUESTION).getFirst());
+        return ServerCounters.parse(PatientSocket.ask(haproxy.socket(), ServerCounters.QUESTION));
     }
 
     private void watch(HaproxyVersion version, int port) {

@@ -109,7 +109,7 @@ final class RenderedHaproxy implements AutoCloseable {
     }
 
     RuntimeSocket runtime() {
-        return new RuntimeSocket(directory.resolve("s").toString());
+        return new RuntimeSocket(directory.resolve("s").toString(), Duration.ofSeconds(30));
     }
 
     ActualState read() {
