@@ -49,7 +49,7 @@ forget_removed_sentinels() {
     local others=$(($(node_count) - 1)) until=$((SECONDS + 30))
     if [ "$(sentinel_says num-other-sentinels)" -le $others ] && [ "$(sentinel_says num-slaves)" -le $others ]; then return; fi
     if [ "$(sentinel_says flags)" != master ]; then
-        fail "the Sentinel still counts a removed node, and does not reach a primary" "see docs/redis.md, then: sudo outrider node sync"
+        fail "the Sentinel still counts a removed node, and does not reach a primary" "see docs/redis-runbooks.md, then: sudo outrider node sync"
         return 1
     fi
     say "the Sentinel forgets the removed node"

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.observe.Event;
 
 /**
  * A kind of problem, which begins with one event and ends with its counterpart. {@link #ALL} is the only table of them;
- * docs/monitoring.md shows it. An event that is in no row has no end, and is sent as a one-off event.
+ * docs/events.md shows it. An event that is in no row has no end, and is sent as a one-off event.
  *
  * @param name the kind's unique name
  * @param scope what tells two problems of the kind apart

@@ -20,6 +20,7 @@ import org.bolabaden.outrider.deployment.ManualPage.Example;
 import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.load.SchemaPrinter;
 import org.bolabaden.outrider.registry.yaml.ConfigurationError;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -59,6 +60,25 @@ class ManualTest {
                 assertThat(ManualPage.read(file).anchors()).contains(parts[1]);
             }
         });
+    }
+
+    @Test
+    void theReadmeLinksToEveryPageForUsers() throws IOException {
+        List<Path> linked = ManualPage.read(Path.of("README.md")).links().stream()
+                .map(link -> Path.of(link.replaceAll("#.*", "")))
+                .toList();
+
+        assertThat(linked).containsAll(forUsers().map(ManualPage::file).toList());
+    }
+
+    @Test
+    void noPageForUsersNamesATestClass() throws IOException {
+        assertThat(forUsers().flatMap(page -> page.inline().stream())).noneMatch(code -> code.matches("[A-Z]\\w+(Test|IT)"));
+    }
+
+    private static Stream<ManualPage> forUsers() throws IOException {
+        return pages().stream()
+                .filter(page -> page.file().startsWith("docs") && !page.file().startsWith("docs/development"));
     }
 
     @ParameterizedTest
