@@ -73,7 +73,8 @@ class ManualTest {
 
     @Test
     void noPageForUsersNamesATestClass() throws IOException {
-        assertThat(forUsers().flatMap(page -> page.inline().stream())).noneMatch(code -> code.matches("[A-Z]\\w+(Test|IT)"));
+        assertThat(forUsers().flatMap(page -> page.inline().stream()))
+                .noneMatch(code -> code.matches("[A-Z]\\w+(Test|IT)"));
     }
 
     private static Stream<ManualPage> forUsers() throws IOException {
