@@ -53,7 +53,7 @@ class ManualCommandsTest {
         Files.writeString(directory.resolve("services.yaml"), """
                 version: 1
                 http:
-                  www.example.org: {aliases: [shop.example.org], backends: ["127.0.0.1:%d"]}
+                  www.example.org: {aliases: [shop.example.org, wiki.example.org], backends: ["127.0.0.1:%d"]}
                 tcp:
                   redis-main: {port: 16379, backends: ["127.0.0.1:%d"]}
                 """.formatted(server(), server()));

@@ -63,9 +63,12 @@ class ManualTest {
     }
 
     @Test
-    void theReadmeLinksToEveryPageForUsers() throws IOException {
-        List<Path> linked = ManualPage.read(Path.of("README.md")).links().stream()
-                .map(link -> Path.of(link.replaceAll("#.*", "")))
+    void everyPageForUsersIsLinkedFromAnotherPage() throws IOException {
+        List<Path> linked = pages().stream()
+                .flatMap(page -> page.links().stream()
+                        .filter(link -> !link.startsWith("#"))
+                        .map(link -> page.file().resolveSibling(link.replaceAll("#.*", "")))
+                        .map(Path::normalize))
                 .toList();
 
         assertThat(linked).containsAll(forUsers().map(ManualPage::file).toList());
@@ -98,7 +101,7 @@ class ManualTest {
         }
     }
 
-    /** A key of watcher.yaml such as {@code peers.token_file}; {@code api.sock} is a file, and some words are labels of Traefik's. */
+    /** A key of watcher.yaml such as {@code peers.token_file}; {@code api.sock} is a file, and some words are Traefik's files and labels. */
     @ParameterizedTest
     @MethodSource("pages")
     void everyKeyExists(ManualPage page) {
@@ -106,7 +109,7 @@ class ManualTest {
 
         assertThat(page.inline())
                 .filteredOn(code ->
-                        code.matches("(?!api\\.sock$|traefik\\.(enable|docker|http|tcp)\\b)[a-z_]+(\\.[a-z_]+)+"))
+                        code.matches("(?!api\\.sock$|traefik\\.(yml|yaml|enable|docker|http|tcp)\\b)[a-z_]+(\\.[a-z_]+)+"))
                 .filteredOn(code -> watcher.at("/properties/" + code.replaceAll("\\..*", ""))
                         .has("properties"))
                 .allMatch(code -> Stream.of(watcher, SCHEMAS.get("services"))
