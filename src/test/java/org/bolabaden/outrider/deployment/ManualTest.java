@@ -108,8 +108,8 @@ class ManualTest {
         JsonNode watcher = SCHEMAS.get("watcher");
 
         assertThat(page.inline())
-                .filteredOn(code ->
-                        code.matches("(?!api\\.sock$|traefik\\.(yml|yaml|enable|docker|http|tcp)\\b)[a-z_]+(\\.[a-z_]+)+"))
+                .filteredOn(code -> code.matches(
+                        "(?!api\\.sock$|traefik\\.(yml|yaml|enable|docker|http|tcp)\\b)[a-z_]+(\\.[a-z_]+)+"))
                 .filteredOn(code -> watcher.at("/properties/" + code.replaceAll("\\..*", ""))
                         .has("properties"))
                 .allMatch(code -> Stream.of(watcher, SCHEMAS.get("services"))
