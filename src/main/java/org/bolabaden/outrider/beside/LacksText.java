@@ -21,7 +21,7 @@ record LacksText(TraefikContainer traefik, StaticConfiguration settings, Lacks l
             return lines;
         }
         section(lines, "First copy Traefik's own files out of its container", lacks.before);
-        section(lines, "Add to " + placeOfSettings(), settingLines(false));
+        section(lines, (settings.form().isFile() ? "Merge into " : "Add to ") + placeOfSettings(), settingLines(false));
         section(lines, "Change in " + placeOfSettings(), settingLines(true));
         section(
                 lines,
@@ -54,7 +54,7 @@ record LacksText(TraefikContainer traefik, StaticConfiguration settings, Lacks l
         return switch (settings.form()) {
             case FLAGS -> place("command");
             case ENVIRONMENT -> place("environment");
-            case YAML, TOML -> file() + ", below the keys that it has already";
+            case YAML, TOML -> file();
         };
     }
 
