@@ -26,10 +26,11 @@ final class AcmeResolvers {
             lacks.warnings.add("Traefik has several certificate resolvers (" + String.join(", ", names)
                     + "): traefik.cert_resolver in watcher.yaml names the one for the other nodes' host names");
         }
-        return chosen.filter(any -> secure.isPresent());
+        // Orders that cannot succeed would only spend the authority's limits.
+        return chosen.filter(name ->
+                secure.isPresent() && !resolvers.at(name, "acme", "tlsChallenge").exists());
     }
 
-    /** Of several challenges, Traefik's library takes TLS-ALPN-01 first and DNS-01 last. */
     private static void checkChallenge(String name, KeyTree acme, Map<String, EntryPoint> entryPoints, Lacks lacks) {
         if (acme.at("tlsChallenge").exists()) {
             lacks.warnings.add("the resolver " + name + " uses TLS-ALPN-01, which fails whenever the authority asks"

@@ -136,6 +136,27 @@ class TraefikNeedsTest {
     }
 
     @Test
+    void aStaticFileGetsItsOwnFormAndAnApiKeyWithoutAValueIsOff() throws IOException {
+        DescribedTraefik traefik = with("").mount("/srv/stack/traefik.yml", "/traefik.yml")
+                .file(
+                        "/traefik.yml",
+                        "api:\nentrypoints: {https: {address: ':443'}}\nproviders: {file: {directory: routes}}");
+
+        assertThat(traefik.text()).endsWith("""
+                Merge into /srv/stack/traefik.yml:
+                    entrypoints:
+                      https:
+                        proxyProtocol:
+                          trustedIPs: ["10.8.0.1", "10.8.0.2"]
+
+                Change in /srv/stack/traefik.yml:
+                    api: {}
+
+                Then restart Traefik: docker restart proxy
+                """);
+    }
+
+    @Test
     void aFileThatChangedAfterTheStartIsNotInForce() throws IOException {
         DescribedTraefik traefik =
                 with("").file("/etc/traefik/traefik.yml", COMPLETE_FILE, DescribedTraefik.STARTED.plusSeconds(5));
@@ -200,6 +221,8 @@ class TraefikNeedsTest {
                 .singleElement()
                 .asString()
                 .contains("TLS-ALPN-01");
+        assertThat(complete("--certificatesResolvers.le.acme.tlsChallenge").needs().facts())
+                .noneMatch(fact -> fact.startsWith("CERT_RESOLVER"));
     }
 
     @Test
