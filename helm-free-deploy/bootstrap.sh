@@ -11,6 +11,8 @@
 #   --address ADDRESS          the private address at which other nodes reach it; default: the only one that it has
 #   --public-address ADDRESS   for its DNS record, where CF_DNS_API_TOKEN is set; default: asked of two echo services
 #   --profiles "edge redis"    what runs here: edge, redis, observability; default: edge
+#   --beside                   keep the Traefik that runs on this host: docs/own-traefik.md; the default on a new host that has one
+#   --container NAME           that Traefik's container, where several run
 #   --image NAME               a published image of outrider-edge, in place of a build
 #   --build native|jvm         how Outrider is built; default: native
 #   --authority URL            the directory of another ACME authority than Let's Encrypt
@@ -43,6 +45,7 @@ while [ $# -gt 0 ]; do
             CA_FILE=$2
             shift
             ;;
+        --beside) GIVEN[PROFILES]=beside ;;
         --no-input) INPUT=no ;;
         --no-start) START=no ;;
         --root)
@@ -96,7 +99,7 @@ say_containers() {
         if [[ $image != outrider-* ]] && ! has_image "$image"; then missing+=" ${image#docker.io/}"; fi
     done
     if [ -n "$missing" ]; then step "pull the images${missing//library\//}"; fi
-    if has_profile edge && ! is_built; then step "$(how_to_get_image)"; fi
+    if runs_outrider && ! is_built; then step "$(how_to_get_image)"; fi
     for action in start replace restart reload; do
         services=$(planned $action)
         if [ -n "$services" ]; then step "$action $services"; fi
@@ -119,6 +122,7 @@ plan() {
             die "nothing was changed: docker compose does not take compose.yaml with your compose.override.yaml, see above"
         fi
         plan_reloads
+        if is_beside; then plan_beside; fi
     fi
     if [ ${#CHANGES[@]} -eq 0 ] && [ -z "$(planned start)$(planned replace)$(planned restart)$(planned reload)" ]; then
         say "all is as it should be: there is nothing to do"
@@ -133,7 +137,7 @@ plan() {
 where_to_look() {
     local etc=${SETTINGS[BOLABADEN_ETC]}
     say "where to look:"
-    if has_profile edge; then
+    if runs_outrider; then
         if discovers; then echo "    labels      containers with Traefik's labels are served by every node; sudo outrider discovered lists them"; fi
         if registry_travels; then echo "    more hosts  sudo outrider node add root@HOST"; fi
         echo "    services    $etc/services.yaml: what you add there is live a moment later; sudo outrider lint checks it"
@@ -142,13 +146,16 @@ where_to_look() {
     if has_profile observability; then
         echo "    Grafana     http://127.0.0.1:3000/ on this host, as admin; sudo cat $etc/secrets/grafana_password"
     fi
-    echo "    containers  cd $HERE && sudo docker compose ps; sudo docker compose logs SERVICE"
+    if is_beside; then echo "    its log     sudo docker logs bolabaden-outrider-1"; fi
+    if has_bundled_containers; then echo "    containers  cd $HERE && sudo docker compose ps; sudo docker compose logs SERVICE"; fi
     echo "    settings    $ENV_FILE; after a change run this again"
 }
 
 ENV_FILE=$ROOT${BOLABADEN_ETC:-/etc/bolabaden}/node.env
 if [ -z "$ROOT" ] && [ $DRY = no ] && [ "$(id -u)" -ne 0 ]; then die "has to be root, or be given --dry-run or --root DIR"; fi
+prefer_own_traefik "$ENV_FILE"
 settle "$ENV_FILE" $INPUT
+check_kind_of_node
 check_orderer
 check_features
 if [ $ONLY_CHECK = no ]; then know_shared_secrets $INPUT; fi
@@ -158,6 +165,7 @@ if [ -z "$ROOT" ]; then
     if [ $ONLY_CHECK = no ]; then check_sources; fi
     look
     check_host
+    check_own_traefik
     if [ "$FAILED" -gt 0 ]; then
         say "nothing was changed: mend what FAILED, and run this again"
         exit 1
@@ -176,7 +184,7 @@ if [ $DRY = no ]; then
         rm -f "$(unfinished)"
         if has_profile redis; then follow_number_of_nodes; fi
         if has_profile redis; then shorten_replica_lag; fi
-        if has_profile edge; then compose exec -T outrider outrider status || true; fi
+        if runs_outrider; then outrider_here status || true; fi
     fi
 fi
 advise_on_registry
@@ -185,3 +193,4 @@ advise_on_address
 if [ $DRY = no ]; then advise_on_traefik; fi
 if [ $START = yes ]; then advise_on_containers; fi
 if [ $DRY = no ] && [ $START = yes ]; then where_to_look; fi
+advise_on_own_traefik

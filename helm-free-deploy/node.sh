@@ -8,6 +8,7 @@
 #       --address ADDRESS          its private address; default: the one by which the host reaches this node
 #       --public-address ADDRESS   for its DNS record; default: asked of two echo services
 #       --profiles "edge redis"    what runs there; default: as here, without observability
+#       --container NAME           with the profile beside: the container of the host's Traefik, where several run
 #
 #   outrider node remove NODE [OPTION...]
 #       Drains the node, withdraws its DNS record, has all other nodes forget it, and uninstalls it. The node may be dead.
@@ -40,7 +41,7 @@ while [ $# -gt 0 ]; do
         add:--dry-run | remove:--dry-run) DRY=yes ;;
         remove:--force) FORCE=yes ;;
         remove:--now) NOW=yes ;;
-        add:--name | add:--address | add:--public-address | add:--profiles)
+        add:--name | add:--address | add:--public-address | add:--profiles | add:--container)
             [ $# -ge 2 ] || die "$1 wants a value; see --help"
             WISHED[${KEY_OF_OPTION[$1]}]=$(words "$2")
             shift

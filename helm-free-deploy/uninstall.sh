@@ -43,6 +43,7 @@ own_images() { docker images --format '{{.Repository}}:{{.Tag}}' | grep -E '^out
 say_plan() {
     say "$(if [ $DRY = yes ]; then echo would; else echo will; fi) do this, in this order:"
     step "stop and remove the containers $(words "$(awk '{ print $6 }' <<<"$SEEN" | sort)")"
+    if is_beside; then step "take Outrider's files out of your Traefik's directory; that Traefik goes on running"; fi
     step "remove Outrider's images"
     if [ $PURGE = no ]; then step "put your settings, without the fleet's secrets and keys, and the data of ${DATA[*]} into $KEPT"; fi
     step "remove all else in $ETC, Outrider's files in $STATE, /etc/sysctl.d/60-outrider.conf and $COMMAND"
@@ -82,7 +83,7 @@ remove_files() {
     if [ $PURGE = yes ]; then rm -rf "$STATE"/kept-*; fi
     if [ -L "$HERE/.env" ]; then rm "$HERE/.env"; fi
     rm -f /etc/sysctl.d/60-outrider.conf
-    find "$ETC/" -mindepth 1 ! -path "$ETC/node.env" -delete
+    find "$ETC/" -mindepth 1 ! -path "$ETC/node.env" ! -path "$ETC/beside" ! -path "$ETC/beside/*" -delete
     if grep -qs 'Made by bootstrap.sh' "$COMMAND"; then rm "$COMMAND"; fi
     rm -rf "$ETC/node.env" "$STATE/bundle"
     rmdir "$ETC" "$STATE" 2>/dev/null || true
@@ -91,6 +92,7 @@ remove_files() {
 say_what_is_left() {
     say "Outrider is gone from this host. These are left:"
     if [ $PURGE = no ]; then echo "    $KEPT"; fi
+    if is_beside; then printf '    %s\n' "${LEFT_BESIDE[@]}"; fi
     echo "    your own containers, the images of Traefik, HAProxy and the other programs, and Docker's build cache"
     echo "    the kernel setting $(nonlocal_bind), until the next boot"
     if [ -d "$HERE" ]; then echo "    the checkout $(dirname "$HERE")"; fi
@@ -107,6 +109,7 @@ if [ $DRY = yes ]; then exit; fi
 agree
 cd /
 remove_containers || { fail "the containers cannot be removed, see above" "run this again" && exit 1; }
+uninstall_beside
 if [ $PURGE = no ]; then put_aside; fi
 remove_files
 say_what_is_left

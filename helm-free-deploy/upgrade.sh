@@ -53,7 +53,7 @@ run() { # SAID COMMAND...
     if [ $DRY = no ]; then "${@:2}"; fi
 }
 
-outrider() { run "outrider $*" compose exec -T outrider outrider "$@"; }
+outrider() { run "outrider $*" outrider_here "$@"; }
 
 # What is out on all nodes: this node, or nothing.
 DRAINED=''
@@ -105,8 +105,8 @@ drain() {
 if [ "$(node_count)" -eq 1 ]; then agree_to_go_on "no other node has all that it serves"; fi
 # What can be looked at, fetched and built while the node still serves.
 "$HERE/bootstrap.sh" --dry-run --no-input "${IMAGE[@]}" || [ $DRY = yes ] || exit 1
-run "docker compose pull" compose pull --policy missing --ignore-buildable
-if has_profile edge; then
+if has_bundled_containers; then run "docker compose pull" compose pull --policy missing --ignore-buildable; fi
+if runs_outrider; then
     if ! is_built; then run "docker $(if is_published; then echo pull; else echo build; fi), of Outrider" build_images; fi
     if [ "$(node_count)" -gt 1 ]; then drain; fi
 fi

@@ -9,10 +9,10 @@ watcher_orders() { grep -qs '^certificates:' "$(etc_so_far)/watcher.yaml"; }
 
 # A node keeps what it has.
 default_orderer() {
-    if has_resolver || { ! is_new_node && ! watcher_orders; }; then echo traefik; else echo outrider; fi
+    if is_beside || has_resolver || { ! is_new_node && ! watcher_orders; }; then echo traefik; else echo outrider; fi
 }
 
-outrider_orders() { [ "${SETTINGS[CERTIFICATES]}" = outrider ]; }
+outrider_orders() { [ "${SETTINGS[CERTIFICATES]}" = outrider ] && ! is_beside; }
 
 # For watcher.yaml.
 certificates_line() { echo "certificates: {email: \"${SETTINGS[ACME_EMAIL]}\", directory: \"${SETTINGS[ACME_CA]}\"$(with_ca_file)}"; }

@@ -32,7 +32,7 @@ is_at_least() { # OLDEST VERSION
 }
 
 # With --check the image is yet to come from another node.
-builds_here() { [ "$ONLY_CHECK" = no ] && has_profile edge && ! is_published && ! is_built; }
+builds_here() { [ "$ONLY_CHECK" = no ] && runs_outrider && ! is_published && ! is_built; }
 
 check_docker() {
     local url=https://docs.docker.com/engine/install/ engine compose
@@ -69,6 +69,7 @@ wanted_ports() {
     if has_profile edge; then echo "traefik *:80 *:443 127.0.0.1:8082 haproxy 127.0.0.1:8404 outrider $address:9180"; fi
     if has_profile edge && discovers; then echo "haproxy 127.0.0.1:9444"; fi
     if has_profile edge && outrider_orders; then echo "outrider $address:9191"; fi
+    if is_beside; then echo "outrider-haproxy 127.0.0.1:8404 *:9444 outrider $address:9180"; fi
     if has_profile redis; then echo "redis $address:6380 sentinel $address:26379"; fi
     if has_profile observability; then echo "prometheus 127.0.0.1:9090 loki $(loki_address):3100 grafana 127.0.0.1:3000 alloy 127.0.0.1:12345"; fi
 }

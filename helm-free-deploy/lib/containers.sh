@@ -22,6 +22,10 @@ compose_env() {
 
 compose() { (cd "$HERE" && docker compose --env-file "$COMPOSE_ENV" "$@"); }
 
+outrider_here() { # ARGUMENT...
+    if is_beside; then docker exec bolabaden-outrider-1 outrider "$@"; else compose exec -T outrider outrider "$@"; fi
+}
+
 link_compose_env() {
     local file=${SETTINGS[BOLABADEN_ETC]}/.env
     if [ -e "$HERE/.env" ] && [ ! -L "$HERE/.env" ]; then
@@ -36,9 +40,13 @@ link_compose_env() {
 # it. One question for all, since each takes a busy host a second.
 SEEN=''
 look() {
-    SEEN=$(docker ps -a --filter label=com.docker.compose.project=bolabaden --filter label=com.docker.compose.oneoff=False --format \
+    SEEN=$(labelled com.docker.compose.project=bolabaden; if is_beside; then labelled "$BESIDE_LABEL"; fi)
+}
+
+labelled() { # LABEL
+    docker ps -a --filter "label=$1" --filter label=com.docker.compose.oneoff=False --format \
         '{{.ID}} {{.Label "com.docker.compose.service"}} {{.State}} {{.Label "com.docker.compose.config-hash"}} {{.Image}} {{.Names}} {{.Status}}' \
-        2>/dev/null) || true
+        2>/dev/null || true
 }
 
 containers_of() { # SERVICE [STATE]
@@ -87,6 +95,7 @@ declare -A PLANNED=()
 SERVICES=()
 plan_containers() {
     local hashes service hash container
+    if ! has_bundled_containers; then return; fi
     hashes=$(compose config --hash '*') || return
     while read -r service hash; do
         SERVICES+=("$service")
@@ -233,10 +242,12 @@ up_until_healthy() {
 # Whatever fails here is said here: its caller asks for the outcome, and bash then goes on after an error.
 start_containers() {
     local service before=$FAILED
-    if has_profile edge && ! is_built && ! build_images; then
+    if runs_outrider && ! is_built && ! build_images; then
         fail "Outrider's image cannot be had; what runs goes on" "see why above, then run this again"
         return 1
     fi
+    if is_beside; then start_beside || return 1; fi
+    if ! has_bundled_containers; then return; fi
     look
     for service in traefik haproxy; do
         # An interrupted run may have left others beside the one that serves.

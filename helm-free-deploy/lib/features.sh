@@ -87,7 +87,7 @@ record_address() {
 missing_watcher_lines() {
     if discovers && ! watcher_has '^discovery:'; then
         echo "# Every node serves what the labels of this node's containers say: docs/discovery.md."
-        echo "discovery: {docker: \"$FILTERED_DOCKER\"$(with_ca_file)}"
+        echo "discovery: {docker: \"$FILTERED_DOCKER\"$(with_ca_file)$(discovery_keys_beside)}"
     fi
     if registry_travels && ! watcher_has '^source:'; then
         echo "# Outrider writes the other nodes' edits into this directory. services.yaml beside this file is a link to it."

@@ -22,7 +22,7 @@ make_host_files() {
             warn "$setting cannot be set here: a container that publishes at ${SETTINGS[NODE_ADDRESS]} stays dead when that comes up after Docker"
         fi
     fi
-    if has_profile edge; then make_command; fi
+    if runs_outrider; then make_command; fi
 }
 
 make_command() {

@@ -54,7 +54,7 @@ use_loopback() {
 }
 
 new_watcher() {
-    fill outrider/watcher.yaml.in
+    fill outrider/watcher.yaml.in | for_own_traefik
     if outrider_orders; then
         echo "# One node orders each certificate, and all serve it: docs/certificates.md. With it you accept the authority's terms."
         certificates_line
@@ -94,7 +94,7 @@ make_files() {
     compose_env | put 0644 0:0 "$etc/.env"
     if [ -n "${CA_FILE:-}" ]; then put 0644 0:0 "$etc/ca.pem" <"$CA_FILE"; fi
     make_registry
-    make_watcher
+    if is_beside; then make_beside_files; else make_watcher; fi
     if registry_travels; then link_registry; fi
     put 0644 0:0 "$etc/docker-filter/haproxy.cfg" <"$HERE/docker-filter/haproxy.cfg"
     if [ ! -e "$ROOT$etc/traefik/default.pem" ]; then default_certificate; fi | put_once 0600 0:0 "$etc/traefik/default.pem"

@@ -102,7 +102,7 @@ advise_on_registry() {
 advise_on_watcher() {
     local etc=${SETTINGS[BOLABADEN_ETC]} lines=''
     if [ ! -e "$ROOT$etc/watcher.yaml" ]; then return; fi
-    if ! grep -q passive_checks "$ROOT$etc/watcher.yaml"; then
+    if ! is_beside && ! grep -q passive_checks "$ROOT$etc/watcher.yaml"; then
         lines="traefik: {passive_checks: true}       # a backend that refuses is passed over at once"
     fi
     if [ -e "$ROOT$etc/secrets/peers_token" ] && [ "$(node_count)" -gt 1 ] && ! grep -q peers_token "$ROOT$etc/watcher.yaml"; then

@@ -3,10 +3,10 @@
 # Sourced by bootstrap.sh and upgrade.sh.
 
 KEYS=(DOMAIN ACME_EMAIL NODE NODE_ADDRESS NODES ACME_CA PROFILES OUTRIDER_BUILD OUTRIDER_IMAGE REDIS_PRIMARY REDIS_QUORUM LOKI_URL
-    TRAEFIK_READ_TIMEOUT BOLABADEN_ETC BOLABADEN_STATE CERTIFICATES DISCOVERY REGISTRY DNS PUBLIC_ADDRESS)
+    TRAEFIK_READ_TIMEOUT BOLABADEN_ETC BOLABADEN_STATE CERTIFICATES DISCOVERY REGISTRY DNS PUBLIC_ADDRESS TRAEFIK_CONTAINER)
 declare -A SETTINGS=()
 
-for part in certificates features options; do
+for part in certificates features options beside; do
     # shellcheck source=/dev/null
     . "$(dirname "${BASH_SOURCE[0]}")/$part.sh"
 done
@@ -53,7 +53,8 @@ private_addresses() {
 # Whether the owner has to give that key, because the host does not show it. With --root the files are for another host.
 must_be_known() { # KEY
     case $1 in
-        DOMAIN | ACME_EMAIL) return 0 ;;
+        DOMAIN) return 0 ;;
+        ACME_EMAIL) ! is_beside ;;
         NODE) [ -n "${ROOT:-}" ] || [[ $(default_of NODE) == localhost.* ]] ;;
         NODE_ADDRESS) [ -n "${ROOT:-}" ] || [ "$(private_addresses | wc -l)" != 1 ] ;;
         *) return 1 ;;
@@ -67,7 +68,7 @@ explain() { # KEY
         NODES) echo "all nodes, as NAME=ADDRESS separated by blanks" ;;
         DOMAIN) echo "the domain of the services" ;;
         ACME_EMAIL) echo "your mail address for the certificate authority, whose terms you accept with it" ;;
-        PROFILES) echo "what runs here: edge, redis, observability" ;;
+        PROFILES) echo "what runs here: edge or beside, redis, observability" ;;
         CERTIFICATES) echo "outrider or traefik" ;;
         DISCOVERY) echo "yes or no" ;;
         REGISTRY) echo "peers or own" ;;
@@ -86,7 +87,8 @@ pattern_of() { # KEY
         NODE_ADDRESS | REDIS_PRIMARY) echo '^[0-9A-Fa-f.:]+$' ;;
         NODES) echo '^[A-Za-z0-9.-]+=[0-9A-Fa-f.:]+( [A-Za-z0-9.-]+=[0-9A-Fa-f.:]+)*$' ;;
         ACME_EMAIL) echo '^[^@[:space:]"]+@[^@[:space:]"]+$' ;;
-        PROFILES) echo '^(edge|redis|observability)( (edge|redis|observability))*$' ;;
+        PROFILES) echo '^(edge|beside|redis|observability)( (edge|beside|redis|observability))*$' ;;
+        TRAEFIK_CONTAINER) echo '^([A-Za-z0-9][A-Za-z0-9._-]*)?$' ;;
         CERTIFICATES) echo '^(outrider|traefik)$' ;;
         DISCOVERY) echo '^(yes|no)$' ;;
         REGISTRY) echo '^(peers|own)$' ;;

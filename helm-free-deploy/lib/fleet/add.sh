@@ -101,7 +101,7 @@ say_how_to_add() { # IMAGE...
     if [ "${HOST[processor]}" != "$(uname -m)" ]; then step "its processor is ${HOST[processor]}: there, $(how_to_get_image)"; fi
     step "write it into the registry, and bring it the registry and the fleet's secrets"
     step "start it$(if [ "${NEW[DNS]:-}" = cloudflare ]; then echo ", with its DNS record"; fi)"
-    step "have Traefik trust it on $(words "$(members_but "${NEW[NODE]}" | sed 's/=.*//')")"
+    step "$(if is_beside; then echo "make it known"; else echo "have Traefik trust it"; fi) on $(words "$(members_but "${NEW[NODE]}" | sed 's/=.*//')")"
 }
 
 # A node that serves an older version is drained for its upgrade. One that is new, or half set up, has nothing to drain.
@@ -124,7 +124,7 @@ await_peer() { # NAME
 }
 
 add_node() { # TARGET
-    local images=() others=() redis=()
+    local images=() others=() redis=() member
     is_built || die "this node does not run the version in $HERE yet: first run sudo $HERE/upgrade.sh"
     meet_host "$1"
     settle_new_node "$1"
@@ -143,11 +143,13 @@ add_node() { # TARGET
     readarray -t others < <(members_but "${NEW[NODE]}")
     begin_syncs "+${NEW[NODE]}" "${others[@]}"
     start_new_node "$1" &>"$WORK/start" || { tail -n 20 "$WORK/start" | said_by "${NEW[NODE]}" >&2 && fail "${NEW[NODE]} does not start, see above" "run this again"; }
-    await_syncs "trusts ${NEW[NODE]}"
+    await_syncs "$(if is_beside; then echo knows; else echo trusts; fi) ${NEW[NODE]}"
     if [ "$FAILED" -eq 0 ]; then await_peer "${NEW[NODE]}"; fi
     [ "$FAILED" -eq 0 ] || exit 1
     say "${NEW[NODE]} is a node, one of $(wc -w <<<"${NEW[NODES]}")"
     if [ "${NEW[DNS]:-}" = none ]; then say "visitors come to it once ${SETTINGS[DOMAIN]} and *.${SETTINGS[DOMAIN]} have its public address in DNS"; fi
+    for member in "${others[@]}"; do pass_on_traefik_report "${member%%=*}" "$WORK/sync-${member%%=*}"; done
+    pass_on_traefik_report "${NEW[NODE]}" "$WORK/start"
 }
 
 step_failed() { # WHAT

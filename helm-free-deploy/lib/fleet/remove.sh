@@ -57,7 +57,7 @@ say_how_to_remove() { # NAME ALIVE REACHED
         if watcher_has '^dns:'; then step "withdraw its DNS record"; fi
         step "take it and its backends out of the registry"
     fi
-    step "end Traefik's trust in it on $(words "$(members_but "$1" | sed 's/=.*//')")"
+    step "$(if is_beside; then echo "have it forgotten"; else echo "end Traefik's trust in it"; fi) on $(words "$(members_but "$1" | sed 's/=.*//')")"
     if [ "$3" = yes ]; then step "uninstall Outrider there; its other containers go on running"; fi
 }
 
@@ -99,6 +99,7 @@ remove_node() { # WORD
     [ "$FAILED" -eq 0 ] || exit 1
     note_target "$name"
     say "$name is removed, and $(wc -w <<<"${others[*]}") remain"
+    if is_beside; then say "take its address out of proxyProtocol.trustedIPs of your Traefik on each node"; fi
     if ! watcher_has '^dns:'; then say "take its address out of the DNS records of ${SETTINGS[DOMAIN]}, if you have not done so"; fi
     if [ $reached = no ]; then
         warn "ssh did not get to $name, which still has the fleet's secrets. If it comes back, run there: sudo outrider uninstall --force"

@@ -27,8 +27,8 @@ final class AcmeResolvers {
                     + "): traefik.cert_resolver in watcher.yaml names the one for the other nodes' host names");
         }
         // Orders that cannot succeed would only spend the authority's limits.
-        return chosen.filter(name ->
-                secure.isPresent() && !resolvers.at(name, "acme", "tlsChallenge").exists());
+        return chosen.filter(name -> secure.isPresent()
+                && !resolvers.at(name, "acme", "tlsChallenge").exists());
     }
 
     private static void checkChallenge(String name, KeyTree acme, Map<String, EntryPoint> entryPoints, Lacks lacks) {

@@ -37,6 +37,9 @@ abstract class HostCommand extends BaseCommand {
         @Option(names = "--profiles", description = "What runs there")
         String profiles = "";
 
+        @Option(names = "--container", description = "The container of the host's own Traefik, where several run")
+        String container = "";
+
         @Option(names = "--dry-run", description = "Check, and only say what would be done")
         boolean dryRun;
     }

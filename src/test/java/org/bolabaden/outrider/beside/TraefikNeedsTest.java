@@ -221,7 +221,9 @@ class TraefikNeedsTest {
                 .singleElement()
                 .asString()
                 .contains("TLS-ALPN-01");
-        assertThat(complete("--certificatesResolvers.le.acme.tlsChallenge").needs().facts())
+        assertThat(complete("--certificatesResolvers.le.acme.tlsChallenge")
+                        .needs()
+                        .facts())
                 .noneMatch(fact -> fact.startsWith("CERT_RESOLVER"));
     }
 

@@ -125,13 +125,49 @@ class AGrownStackOnThreeHosts {
     void theUsersCatchAllAnswersForAllOtherNamesAndOutriderWritesNone() {
         soonAtEveryNode(node -> {
             assertThat(get(node, "other.example.org").status()).isEqualTo(503);
-            assertThat(node.sh("cat /etc/stack/dynamic/outrider.yaml")).doesNotContain(":catchall");
+            assertThat(node.sh("cat /srv/stack/dynamic/outrider.yaml")).doesNotContain(":catchall");
         });
     }
 
     @Test
     void statusFindsNoFault() {
         soonAtEveryNode(node -> assertThat(hosts.outrider(node, "status")).contains("All is well"));
+    }
+
+    @Test
+    void noTraefikLacksAnythingAndOnlyTraefikMayReadTheKeyOfTheHop() throws IOException {
+        String[] shown = GrownHosts.shown("console").substring("$ ".length()).split("\n", 2);
+        for (DockerHost node : hosts.all()) {
+            assertThat(hosts.type(node, shown[0])).startsWith(shown[1].strip());
+            assertThat(node.sh("stat -c %a /srv/stack/dynamic/outrider.yaml")).startsWith("640");
+        }
+    }
+
+    @Test
+    @Order(LATE + 3)
+    void anUpgradeAndASecondRunOfTheInstallerLeaveTheUsersContainersAlone() {
+        String containers = "docker ps -q | sort";
+        String before = hosts.node(1).sh(containers);
+
+        assertThat(hosts.type(hosts.node(1), "sudo helm-free-deploy/upgrade.sh --anyway"))
+                .contains("there is nothing to do", "Nothing is missing.", "n1 is up to date");
+        assertThat(hosts.node(1).sh(containers)).isEqualTo(before);
+    }
+
+    @Test
+    @Order(LATE + 4)
+    void aRemovedNodeHasItsDirectoryAsItWasAndItsProjectStillStarts() {
+        DockerHost removed = hosts.node(3);
+
+        hosts.type(hosts.node(1), "sudo outrider node remove n3 --force");
+        hosts.compose(removed, "up -d");
+
+        assertThat(removed.sh("docker ps -a; ls -A /srv/stack/dynamic")).doesNotContain("outrider");
+        assertThat(removed.sh("stat -c '%a %u:%g' /srv/stack/dynamic")).startsWith("755 1000:1000");
+        await().atMost(TraefikHosts.PATIENCE).untilAsserted(() -> {
+            assertThat(get(removed, "editor.example.org", KEY).container()).isEqualTo("editor on n3");
+            assertThat(get(removed, "wiki.example.org").status()).isEqualTo(503);
+        });
     }
 
     @Test
@@ -169,7 +205,7 @@ class AGrownStackOnThreeHosts {
         hosts.compose(hosts.node(3), "--profile mistake up -d ledger");
         soonAtEveryNode(node -> assertThat(hosts.outrider(node, "status")).contains("ledger.example.org"));
 
-        hosts.all().forEach(node -> hosts.services(node, "http: {ledger.example.org: {nodes: [n2]}}"));
+        hosts.node(1).sh("echo 'http: {ledger.example.org: {nodes: [n2]}}' >>/etc/bolabaden/services.yaml");
 
         soonAtEveryNode(
                 node -> assertThat(containers(node, "ledger.example.org")).containsOnly("ledger on n2"));
@@ -181,7 +217,7 @@ class AGrownStackOnThreeHosts {
     void aToolThatIsKeptToItsNodeIsNeverAnsweredByAnotherNodes() {
         for (DockerHost node : hosts.all()) {
             node.sh(
-                    "echo 'services: {logs: {labels: {outrider.enable: \"false\"}}}' >/etc/stack/compose.override.yaml");
+                    "echo 'services: {logs: {labels: {outrider.enable: \"false\"}}}' >/srv/stack/compose.override.yaml");
             hosts.compose(node, "up -d logs");
         }
         soonAtEveryNode(node -> {

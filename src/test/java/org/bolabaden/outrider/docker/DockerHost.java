@@ -12,14 +12,16 @@ final class DockerHost implements Door {
 
     private final DockerHosts hosts;
     private final int number;
+    private final String name;
 
-    DockerHost(DockerHosts hosts, int number) {
+    DockerHost(DockerHosts hosts, int number, String name) {
+        this.name = name;
         this.hosts = hosts;
         this.number = number;
     }
 
     String name() {
-        return "node" + number + ".example.org";
+        return name;
     }
 
     @Override

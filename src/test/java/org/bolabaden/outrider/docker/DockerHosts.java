@@ -39,7 +39,12 @@ final class DockerHosts implements AutoCloseable {
 
     /** A new one, whose Docker has the images of compose.yaml and no container. */
     DockerHost up(int number) {
-        DockerHost host = new DockerHost(this, number);
+        return up(number, "node" + number + ".example.org");
+    }
+
+    /** The same under that host name. */
+    DockerHost up(int number, String name) {
+        DockerHost host = new DockerHost(this, number, name);
         tool(600, "up", host.name(), host.address());
         if (!up) {
             network.join(switchOfHosts(), "br0");

@@ -1,16 +1,17 @@
 package org.bolabaden.outrider.docker;
 
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.blackbox.Debian;
 
 /**
- * Three Docker hosts n1, n2 and n3 that run the Compose project in {@code resources/docker/grown}. Outrider is added to it as
- * docs/discovery.md says for a Traefik in a bridge network.
+ * Three Docker hosts n1, n2 and n3 that run the Compose project in {@code resources/docker/grown}. Outrider is added by the commands of
+ * docs/own-traefik.md, and by the lines that they print.
  *
  * <p>The property {@code outrider.stack} names the directory of another project with the same names. If that has a script {@code prepare},
  * each host runs it first, for example to build images.
@@ -21,24 +22,44 @@ final class GrownHosts implements AutoCloseable {
     private static final Path PROJECT = Path.of(System.getProperty("outrider.stack", "src/test/resources/docker/grown"))
             .toAbsolutePath();
 
+    private static final Path PAGE = Path.of("docs", "own-traefik.md");
+    // Traefik's start, and the owners of the user's files.
+    private static final String USERS_THINGS = "docker inspect -f '{{.State.StartedAt}}' proxy;"
+            + " find /srv/stack ! -name '*outrider*' -printf '%p %U:%G\\n' | sort";
+    private static final String OUTRIDERS_CONTAINERS = "docker ps -aq --no-trunc --filter name=outrider | sort";
+
     private final DockerHosts hosts = new DockerHosts();
     private final Path certificates = hosts.directory().resolve("certs");
     private final List<DockerHost> nodes = new ArrayList<>();
+    private Reader reader;
 
     GrownHosts() throws IOException {}
 
-    void start() {
+    void start() throws IOException {
+        reader = new Reader(Checkout.on(hosts).directory(), hosts);
         for (int number = 1; number <= 3; number++) {
-            nodes.add(hosts.up(number));
+            nodes.add(hosts.up(number, "n" + number));
         }
         List.of(STRANGER, BANNED).forEach(address -> hosts.network().address(DockerHosts.VISITOR, address));
         certify();
+        nodes.forEach(this::runTheProject);
+        List<String> before = onAll(USERS_THINGS);
+        reader.follow(node(1), Guide.section(PAGE, "Set up the first host"));
+        String said = reader.follow(node(1), Guide.section(PAGE, "Add the other hosts"))
+                .getLast();
+        assertThat(onAll(USERS_THINGS)).isEqualTo(before);
+        List<String> containers = onAll(OUTRIDERS_CONTAINERS);
         for (DockerHost node : nodes) {
-            install(node);
-            compose(node, "up -d");
+            addPrintedLines(node, said.substring(said.lastIndexOf("On " + name(node) + ":\n")));
+            reader.follow(node, Guide.section(PAGE, "Give each Traefik what it lacks"));
         }
-        nodes.forEach(this::startOutrider);
-        nodes.forEach(GrownHosts::startHaproxy);
+        assertThat(onAll(OUTRIDERS_CONTAINERS))
+                .isEqualTo(containers)
+                .allMatch(ids -> ids.lines().count() == 3);
+    }
+
+    private List<String> onAll(String script) {
+        return nodes.stream().map(node -> node.sh(script)).toList();
     }
 
     /** Each node's certificate is for the domain's names and for its own, and not for those of the other nodes. */
@@ -56,59 +77,44 @@ final class GrownHosts implements AutoCloseable {
                 """.formatted(certificates));
     }
 
-    /** The line for the PROXY protocol is the one change in the user's files. */
-    private void install(DockerHost node) {
+    /** The host as it is before Outrider comes. The project's files are an ordinary user's. */
+    private void runTheProject(DockerHost node) {
         node.sh("""
                 ip route add 203.0.113.0/24 via %s
-                cp -r %s /etc/stack && cd /etc/stack
+                mount -t tmpfs -o mode=755 srv /srv
+                cp -r %s /srv/stack && cd /srv/stack
                 rm -rf certs && cp -r %s certs
+                printf '%%s=%s\\n' NODE COMPOSE_PROFILES >.env
+                chown -R 1000:1000 . && chmod 755 dynamic && chmod u+w compose.yaml
                 if [ -e prepare ]; then sh prepare; fi
-                sed -i '/--entryPoints.websecure.address=/{p;s/address=.*/proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2,10.8.0.3/}' compose.yaml
-                """.formatted(BridgedHosts.LAN_USER, PROJECT, certificates));
+                docker compose up -d
+                """.formatted(BridgedHosts.LAN_USER, PROJECT, certificates, name(node)));
     }
 
-    private void startOutrider(DockerHost node) {
-        services(node, "");
+    /** The printed text has to be the page's. Its lines are the only change in the user's files. */
+    private static void addPrintedLines(DockerHost node, String printed) throws IOException {
+        String shown = shown("text");
+        assertThat(printed.substring(printed.indexOf('\n') + 1)).startsWith(shown.strip());
+        List<String> lines = shown.lines()
+                .filter(line -> line.startsWith("    "))
+                .map(line -> line.substring(4))
+                .toList();
+        assertThat(lines).hasSize(3);
         node.sh("""
-                install -d -o 99 -g 99 /run/haproxy
-                install -d -g 99 -m 750 /etc/haproxy
-                chmod 750 /etc/stack/dynamic
-                rm -f /etc/haproxy/haproxy.cfg
-                cat >/etc/bolabaden/watcher.yaml <<'END'
-                node: %s
-                api: {listen: "%s:9180"}
-                state_dir: /var/lib/bolabaden/outrider
-                discovery: {ca_file: /etc/stack/certs/ca.pem, hop_bind: "172.17.0.1:9444", docker: "unix:///run/docker.sock"}
-                haproxy: {socket: /run/haproxy/admin.sock, master_socket: /run/haproxy/master.sock}
-                templates:
-                  - {input: "builtin:traefik-http", output: /etc/stack/dynamic/outrider.yaml}
-                  - {input: "builtin:haproxy-tcp", output: /etc/haproxy/haproxy.cfg}
-                END
-                setsid %s run >>/run/outrider.log 2>&1 </dev/null &
-                """.formatted(name(node), node.address(), TraefikHosts.outrider()));
+                cd /srv/stack
+                printf '%%s\\n' '%s' '%s' >>compose.yaml
+                sed -i '/--entryPoints.websecure.address=/a\\      %s' compose.yaml
+                """.formatted(lines.toArray()));
     }
 
-    private static void startHaproxy(DockerHost node) {
-        await("HAProxy's file on " + node)
-                .atMost(TraefikHosts.PATIENCE)
-                .until(() ->
-                        node.run("grep -q Outrider /etc/haproxy/haproxy.cfg").exit() == 0);
-        node.sh("""
-                docker run -d --restart always --network host -v /etc/haproxy:/etc/haproxy:ro -v /run/haproxy:/run/haproxy \\
-                    haproxy:3.2.26 haproxy -W -S /run/haproxy/master.sock -f /etc/haproxy/haproxy.cfg
-                """);
+    /** The page's first block in that language. */
+    static String shown(String language) throws IOException {
+        return Files.readString(PAGE).split("```" + language + "\n", 2)[1].split("```", 2)[0];
     }
 
-    /** Writes the node's services.yaml: the nodes, and then that text. */
-    void services(DockerHost node, String yaml) {
-        node.sh("""
-                cat >/etc/bolabaden/next <<'END'
-                version: 1
-                nodes: {n1: {address: 10.8.0.1}, n2: {address: 10.8.0.2}, n3: {address: 10.8.0.3}}
-                %s
-                END
-                mv /etc/bolabaden/next /etc/bolabaden/services.yaml
-                """.formatted(yaml));
+    /** Types that on the host, in the first host's checkout; it has to succeed. */
+    String type(DockerHost node, String commands) {
+        return reader.type(node, commands);
     }
 
     List<DockerHost> all() {
@@ -125,12 +131,12 @@ final class GrownHosts implements AutoCloseable {
 
     /** Runs {@code docker compose} with the node's own profile. */
     void compose(DockerHost node, String arguments) {
-        node.sh("cd /etc/stack && NODE=%1$s docker compose --profile %1$s %2$s".formatted(name(node), arguments));
+        node.sh("cd /srv/stack && docker compose --profile %s %s".formatted(name(node), arguments));
     }
 
     /** What a command of Outrider's prints there, however it ends. */
     String outrider(DockerHost node, String arguments) {
-        return node.run(TraefikHosts.outrider() + " " + arguments).said();
+        return node.run("outrider " + arguments).said();
     }
 
     /** What the node answers the visitor with that address for {@code https://PLACE}. */

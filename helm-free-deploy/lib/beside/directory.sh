@@ -1,0 +1,66 @@
+# shellcheck shell=bash
+# Lets Outrider write into the directory that the owner's Traefik reads. The directory and the owner's files keep their owner and group.
+# Sourced by beside.sh.
+
+# The arguments of find for Outrider's files there.
+OUTRIDERS_FILES=(-mindepth 1 -maxdepth 1 -regextype posix-extended -regex '.*/(\.outrider.*|outrider(-(api|hop|passed|acme|orders|certificates))?\.yaml)')
+
+# Has a line MODE PATH for each directory as it was before Outrider came.
+former_mode_file() { echo "$ROOT$(beside_home)/former-mode"; }
+
+is_outriders_directory() { [ "$(fact DIRECTORY)" = "$(beside_home)/routes" ] || [ ! -d "$(fact DIRECTORY)" ]; }
+
+group_may_write() { [ $((0$(stat -L -c %a "$1") & 070)) -eq $((070)) ]; } # DIRECTORY
+
+# The group of root, or the one that is named after the directory's owner, has no other members as a rule.
+has_private_group() { # DIRECTORY
+    local user group uid gid
+    read -r user group uid gid < <(stat -L -c '%U %G %u %g' "$1")
+    [ "$gid" = 0 ] || [ "$uid" = "$gid" ] || { [ "$user" = "$group" ] && [ "$user" != UNKNOWN ]; }
+}
+
+check_traefiks_directory() {
+    local path
+    path=$(fact DIRECTORY)
+    if is_outriders_directory; then return; fi
+    if ! group_may_write "$path" && ! has_private_group "$path"; then
+        fail "Outrider writes into $path by its group $(stat -L -c %G "$path"), whose other members could then change Traefik's routes" \
+            "sudo chgrp root '$path', or if they may: sudo chmod g+rwx '$path'"
+    fi
+    if [ -s "$path/outrider.yaml" ] && ! stored_facts | grep -xF "DIRECTORY=$path" >/dev/null; then
+        fail "$path/outrider.yaml is not of this node, and Outrider would overwrite it" "rename or delete that file"
+    fi
+}
+
+# With the sticky bit, Outrider can replace and delete only its own files.
+open_to_group() { # DIRECTORY
+    if group_may_write "$1"; then return; fi
+    changed "$1: its group may write, for Outrider"
+    if ! writing; then return; fi
+    echo "$(stat -L -c %a "$1") $1" >>"$(former_mode_file)"
+    chmod g+rwx,+t "$1"
+}
+
+# Traefik loads no file of the directory if it may not read one. So Outrider's files have Traefik's group, and the one with the key of the
+# hop is closed to all others. Outrider keeps the mode of a file that is there.
+make_traefiks_directory() {
+    local path file
+    path=$(fact DIRECTORY)
+    if is_outriders_directory; then directory 0750 "65532:$(fact GROUP)" "$path"; else open_to_group "$path"; fi
+    put_once 0640 "65532:$(fact GROUP)" "$path/outrider.yaml" </dev/null
+    if [ $EUID -ne 0 ]; then return; fi
+    while IFS= read -r -d '' file; do
+        changed "$file: owner 65532:$(fact GROUP)"
+        if writing; then chown -h "65532:$(fact GROUP)" "$file"; fi
+    done < <(find -H "$ROOT$path" "${OUTRIDERS_FILES[@]}" ! \( -uid 65532 -gid "$(fact GROUP)" \) -print0 2>/dev/null)
+}
+
+# Traefik would go on sending visitors to a HAProxy that is gone.
+leave_directory() { # DIRECTORY
+    local mode path
+    if [ ! -d "$1" ]; then return; fi
+    find -H "$1" "${OUTRIDERS_FILES[@]}" -exec rm -rf {} +
+    while read -r mode path; do
+        if [ "$path" = "$1" ]; then chmod "$mode" "$1"; fi
+    done < <(cat "$(former_mode_file)" 2>/dev/null)
+}

@@ -1,0 +1,23 @@
+# shellcheck shell=bash
+# What `outrider uninstall` does beside the owner's Traefik, which has to serve on and to start again afterwards. Sourced by beside.sh.
+
+LEFT_BESIDE=()
+
+uninstall_beside() {
+    local home
+    home=$(beside_home)
+    FACTS=$(stored_facts)
+    if [ -z "$FACTS" ]; then return; fi
+    leave_directory "$(fact DIRECTORY)"
+    # Also where the include is not seen: it may stand in a file that is included itself.
+    if [ -n "$(traefiks_compose_files)" ]; then
+        printf '%s\n' "# Outrider is uninstalled. Remove the include of this file, and then the file." "services: {}" >"$home/compose.yaml"
+        LEFT_BESIDE+=("$home/compose.yaml, which is empty now: remove its include from your Compose file, and then the file")
+    else
+        rm -f "$home/compose.yaml"
+    fi
+    if [ -d "$home/routes" ]; then LEFT_BESIDE+=("$home/routes, which your Traefik may have mounted"); fi
+    LEFT_BESIDE+=("the nodes' addresses in proxyProtocol.trustedIPs of your Traefik: remove them")
+    rm -f "$home/traefik.env" "$(former_mode_file)"
+    rmdir "$home" 2>/dev/null || true
+}
