@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 record TypedCommand(String machine, String command, String shown) {
     private static final Pattern PROMPTED =
-            Pattern.compile("(?ms)^(node\\d|laptop)\\$ (.*?(?<!\\\\))\\n(.*?)(?=^\\w*\\$ |\\z)");
+            Pattern.compile("(?ms)^(node\\d|laptop)\\$ (.*?(?<!\\\\))\\n(.*?)(?=^\\w+\\$ |\\z)");
 
     /** Times, durations, the hashes of registries and HAProxy's process differ from run to run. */
     private static final Pattern VARYING = Pattern.compile(
