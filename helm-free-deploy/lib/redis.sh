@@ -29,8 +29,11 @@ follow_number_of_nodes() {
     local quorum=${SETTINGS[REDIS_QUORUM]} present
     present=$(sentinel_says quorum) || return 0
     if [ -z "$present" ] || [ "$present" = "$quorum" ]; then return; fi
+    if [ "$(min_replicas)" = 1 ] && [ -n "${REPLICA_PATIENCE:-}" ] && ! await_replica; then
+        fail "Redis has no replica yet, so its quorum stays at $present" "when the new node runs: sudo outrider node sync"
+        exit 1
+    fi
     say "the Sentinel's quorum is $quorum now, of $(node_count) nodes"
-    if [ "$(min_replicas)" = 1 ]; then await_replica; fi
     redis_cli redis 6380 config set min-replicas-to-write "$(min_replicas)" >/dev/null
     redis_cli redis 6380 config rewrite >/dev/null
     redis_cli sentinel 26379 sentinel set redis-main quorum "$quorum" >/dev/null
@@ -40,8 +43,11 @@ sentinel_says() { redis_cli sentinel 26379 sentinel master redis-main | tr -d '\
 
 # A primary that wants a replica refuses writes until it has one. `outrider node add` starts the first replica at the same time.
 await_replica() {
-    local until=$((SECONDS + ${REPLICA_PATIENCE:-0}))
-    while [ $SECONDS -lt $until ] && [[ ! $(redis_cli redis 6380 info replication) =~ role:slave|state=online ]]; do sleep 1; done
+    local until=$((SECONDS + REPLICA_PATIENCE))
+    while [[ ! $(redis_cli redis 6380 info replication) =~ role:slave|state=online ]]; do
+        if [ $SECONDS -ge $until ]; then return 1; fi
+        sleep 1
+    done
 }
 
 # A Sentinel counts a node that is gone until it is reset. It then learns the others anew from the primary, so that must be well.

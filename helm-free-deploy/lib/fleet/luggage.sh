@@ -69,7 +69,6 @@ images_to_bring() { # TARGET PROFILES
     done
 } </dev/null
 
-# With the lowest priority, because this node serves visitors meanwhile.
 bring_images() { # TARGET IMAGE...
-    docker save "${@:2}" | nice -n 19 gzip -1 | on "$1" docker load -q >/dev/null
+    docker save "${@:2}" | gzip -1 | on "$1" docker load -q >/dev/null
 }

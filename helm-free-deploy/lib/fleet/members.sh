@@ -29,7 +29,7 @@ members_but() { # NAME...
 }
 
 # Gives this host's node.env the registry's nodes, and has bootstrap.sh bring the proxies into line. AWAITED is +NAME or -NAME: the
-# registry that has or lacks that node may still be on its way here.
+# registry that has or lacks that node may still be on its way here. With SENTINELS=yes only the Sentinel is looked after.
 sync_here() { # AWAITED SENTINELS
     local until=$((SECONDS + 30)) members sign
     while members=$(registry_members); do
@@ -40,9 +40,7 @@ sync_here() { # AWAITED SENTINELS
         sleep 0.5
     done
     [ -n "$members" ] || die "the registry has a mistake, see above; correct it first"
-    if [ "$members" != "${SETTINGS[NODES]}" ] || [ -e "$(unfinished)" ] || [ "$2" = no ]; then
-        REPLICA_PATIENCE=120 "$HERE/bootstrap.sh" --no-input --nodes "$members"
-    fi
+    if [ "$2" = no ]; then REPLICA_PATIENCE=120 "$HERE/bootstrap.sh" --no-input --nodes "$members"; fi
     SETTINGS[NODES]=$members
     if has_profile redis && { [ "$2" = yes ] || [ -z "$1" ]; }; then forget_removed_sentinels; fi
 }
