@@ -75,7 +75,7 @@ final class SidecarClient {
         }
     }
 
-    /** An HTTP request to the sidecar. */
+    /** An HTTP request that the command line sends to the running sidecar. */
     private record Request(HttpMethod method, String path, String accept, String content, int timeoutMillis) {
         boolean changes() {
             return !method.equals(HttpMethod.GET);

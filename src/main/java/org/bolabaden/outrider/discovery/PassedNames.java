@@ -55,7 +55,10 @@ final class PassedNames {
         return through;
     }
 
-    /** Judges a configuration of this node's Traefik, which the other nodes reach at that URL. */
+    /**
+     * Works out which names this node's Traefik offers for passing through, and hands them to {@link PassThrough}.
+     * Other nodes reach this Traefik at {@code url}.
+     */
     void take(TraefikConfig traefik, URI url, Configuration now, Map<String, List<InetAddress>> resolved) {
         Registry registry = now.registry();
         OwnSharing policy = new OwnSharing(

@@ -11,8 +11,8 @@ interface SystemCalls {
     int MEMORY_BYTES = 65 * 1024;
 
     /**
-     * Returns the system calls; empty except on Linux x86-64, and on a JVM without {@code --enable-native-access},
-     * which our jar's manifest sets.
+     * Returns the system calls on Linux x86-64, and else empty.
+     * A JVM also needs {@code --enable-native-access}, which our jar's manifest sets.
      */
     static Optional<SystemCalls> ofThisMachine() {
         if (!"Linux".equals(System.getProperty("os.name")) || !"amd64".equals(System.getProperty("os.arch"))) {
