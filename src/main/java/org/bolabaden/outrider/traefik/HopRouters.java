@@ -60,7 +60,7 @@ public final class HopRouters {
     }
 
     /**
-     * Removes the file with the hop routers, if it exists.
+     * Removes the file of Traefik routers with which nodes test their connections to each other, if it exists.
      *
      * @throws IOException when the file cannot be removed
      */

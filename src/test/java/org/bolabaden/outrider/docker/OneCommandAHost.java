@@ -145,7 +145,7 @@ class OneCommandAHost {
         reader.type(node(1), steps.get(0));
         await().atMost(PATIENCE)
                 .untilAsserted(
-                        () -> assertThat(reader.type(node(1), steps.get(1))).containsPattern("node2.* up"));
+                        () -> assertThat(reader.type(node(1), steps.get(1))).contains("on node2.example.org: healthy"));
         System.out.print(reader.type(node(1), steps.get(1)));
 
         assertThat(reader.type(node(1), steps.get(2)))
