@@ -36,7 +36,7 @@ final class GrownHosts implements AutoCloseable {
     GrownHosts() throws IOException {}
 
     void start() throws IOException {
-        reader = new Reader(Checkout.on(hosts).directory(), hosts);
+        reader = new Reader(Checkout.on(hosts).directory(), "");
         for (int number = 1; number <= 3; number++) {
             nodes.add(hosts.up(number, "n" + number));
         }

@@ -18,13 +18,15 @@ final class Reader {
     private final Path programs;
 
     Reader(Path checkout, DockerHosts hosts) throws IOException {
+        // The Let's Encrypt of the test has roots of its own, which Outrider's image lacks.
+        this(checkout, "CA_FILE=" + hosts.internet().roots());
+    }
+
+    /** @param variables what {@code sudo} adds to the environment */
+    Reader(Path checkout, String variables) throws IOException {
         this.checkout = checkout;
         programs = Files.createDirectories(checkout.resolveSibling("programs"));
-        // The Let's Encrypt of the test has roots of its own, which Outrider's image lacks.
-        program(
-                "sudo",
-                "exec env CA_FILE=%s %s \"$@\""
-                        .formatted(hosts.internet().roots(), Nodes.JVM ? "OUTRIDER_BUILD=jvm" : ""));
+        program("sudo", "exec env %s %s \"$@\"".formatted(variables, Nodes.JVM ? "OUTRIDER_BUILD=jvm" : ""));
         // Who is told that something takes a minute looks again until then.
         program("curl", "exec /usr/bin/curl -sSf --retry 120 --retry-delay 1 --retry-all-errors \"$@\"");
     }
