@@ -117,7 +117,7 @@ start_new_node() { # TARGET
 await_peer() { # NAME
     local until=$((SECONDS + 30))
     while [ $SECONDS -lt $until ]; do
-        if awk -v name="$1" '$1 == name && $2 == "up" { up = 1 } END { exit !up }' < <(outrider peers); then return; fi
+        if is_heard "$1"; then return; fi
         sleep 0.5
     done
     fail "${SETTINGS[NODE]} does not hear $1" "sudo outrider peers says why; then run this again"

@@ -20,6 +20,14 @@ check_fleet() {
         die "$etc/services.yaml does not name this node, expected ${SETTINGS[NODE]} at ${SETTINGS[NODE_ADDRESS]} under nodes"
 }
 
+# Returns 2 if this node's own Outrider does not say.
+is_heard() { # NAME
+    local said exit=0
+    said=$(outrider peers) || exit=$?
+    if [ $exit -gt 1 ]; then return 2; fi
+    awk -v name="$1" '$1 == name && $2 == "up" { up = 1 } END { exit !up }' <<<"$said"
+}
+
 # The members but these, as NAME=ADDRESS on a line each.
 members_but() { # NAME...
     local member

@@ -69,7 +69,7 @@ remove_node() { # WORD
     removed=$(find_member "$1") || exit
     name=${removed%%=*}
     [ "$name" != "${SETTINGS[NODE]}" ] || die "$name is this node. Run this on another node; on the last one: sudo outrider uninstall"
-    if awk -v name="$name" '$1 == name && $2 == "up" { up = 1 } END { exit !up }' < <(outrider peers); then alive=yes; fi
+    if is_heard "$name"; then alive=yes; elif [ $? -eq 2 ]; then die "nothing was changed: run this again when this node's Outrider answers"; fi
     if reach "$removed"; then reached=yes; fi
     readarray -t others < <(members_but "$name")
     for member in $(members_but "$name" "${SETTINGS[NODE]}"); do
