@@ -190,6 +190,7 @@ fi
 advise_on_registry
 advise_on_watcher
 advise_on_address
+if [ $DRY = no ]; then advise_on_options; fi
 if [ $DRY = no ]; then advise_on_traefik; fi
 if [ $START = yes ]; then advise_on_containers; fi
 if [ $DRY = no ] && [ $START = yes ]; then where_to_look; fi

@@ -9,6 +9,7 @@
 #       --public-address ADDRESS   for its DNS record; default: asked of two echo services
 #       --profiles "edge redis"    what runs there; default: as here, without observability
 #       --container NAME           with the profile beside: the container of the host's Traefik, where several run
+#       --anyway                   upgrade a node although it has the last backend of a service, which is then away for a moment
 #
 #   outrider node remove NODE [OPTION...]
 #       Drains the node, withdraws its DNS record, has all other nodes forget it, and uninstalls it. The node may be dead.
@@ -30,7 +31,7 @@ for part in messages settings files secrets containers redis fleet/members fleet
     . "$HERE/lib/$part.sh"
 done
 ENV_FILE=${BOLABADEN_ETC:-/etc/bolabaden}/node.env
-ACTION=${1:-} SUBJECT='' DRY=no FORCE=no NOW=no AWAITED='' SENTINELS=no
+ACTION=${1:-} SUBJECT='' DRY=no FORCE=no NOW=no ANYWAY=no AWAITED='' SENTINELS=no
 declare -A WISHED=()
 
 shift || true
@@ -40,6 +41,7 @@ while [ $# -gt 0 ]; do
         *:--*=*) set -- "$1" "${1%%=*}" "${1#*=}" "${@:2}" ;;
         add:--dry-run | remove:--dry-run) DRY=yes ;;
         remove:--force) FORCE=yes ;;
+        add:--anyway) ANYWAY=yes ;;
         remove:--now) NOW=yes ;;
         add:--name | add:--address | add:--public-address | add:--profiles | add:--container)
             [ $# -ge 2 ] || die "$1 wants a value; see --help"
@@ -66,6 +68,8 @@ esac
 [ -r "$ENV_FILE" ] || die "this host is no node yet: sudo $HERE/bootstrap.sh makes it the first one"
 settle "$ENV_FILE" no
 COMPOSE_ENV=${SETTINGS[BOLABADEN_ETC]}/.env
+# bootstrap.sh would else upgrade this node on the way, without a drain.
+is_built || die "${SETTINGS[NODE]} does not run the version in $HERE yet: first run there: sudo $HERE/upgrade.sh"
 WORK=$(mktemp -d)
 trap 'close_connections; rm -rf "$WORK"' EXIT
 trap 'say "stopped half-way: run this again, and it finishes what it began" >&2; exit 130' INT TERM

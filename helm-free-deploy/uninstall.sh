@@ -45,7 +45,7 @@ say_plan() {
     step "stop and remove the containers $(words "$(awk '{ print $6 }' <<<"$SEEN" | sort)")"
     if is_beside; then step "take Outrider's files out of your Traefik's directory; that Traefik goes on running"; fi
     step "remove Outrider's images"
-    if [ $PURGE = no ]; then step "put your settings, without the fleet's secrets and keys, and the data of ${DATA[*]} into $KEPT"; fi
+    if [ $PURGE = no ]; then step "put your settings, without the fleet's tokens, Redis' password and the sites' keys, and the data of ${DATA[*]} into $KEPT"; fi
     step "remove all else in $ETC, Outrider's files in $STATE, /etc/sysctl.d/60-outrider.conf and $COMMAND"
 }
 
@@ -104,6 +104,8 @@ if [ "$(node_count)" -gt 1 ] && [ $FORCE = no ]; then
 fi
 docker version &>/dev/null || die "Docker's daemon does not answer, so the containers cannot be removed: sudo systemctl start docker"
 look
+# The owner's services from compose.override.yaml are in the same Compose project, and stay.
+SEEN=$(awk '$2 ~ /^(traefik|haproxy|outrider.*|docker-filter|redis|sentinel|prometheus|loki|alloy|grafana)$/' <<<"$SEEN")
 say_plan
 if [ $DRY = yes ]; then exit; fi
 agree

@@ -29,9 +29,11 @@ follow_number_of_nodes() {
     local quorum=${SETTINGS[REDIS_QUORUM]} present
     present=$(sentinel_says quorum) || return 0
     if [ -z "$present" ] || [ "$present" = "$quorum" ]; then return; fi
-    if [ "$(min_replicas)" = 1 ] && [ -n "${REPLICA_PATIENCE:-}" ] && ! await_replica; then
-        fail "Redis has no replica yet, so its quorum stays at $present" "when the new node runs: sudo outrider node sync"
-        exit 1
+    if [ "$(min_replicas)" = 1 ] && ! await_replica; then
+        warn "Redis has no replica yet, so its quorum stays at $present. Run this again when the new node runs"
+        # `outrider node sync` waits for the replica, and has failed without one.
+        if [ -n "${REPLICA_PATIENCE:-}" ]; then exit 1; fi
+        return
     fi
     say "the Sentinel's quorum is $quorum now, of $(node_count) nodes"
     redis_cli redis 6380 config set min-replicas-to-write "$(min_replicas)" >/dev/null
@@ -43,7 +45,7 @@ sentinel_says() { redis_cli sentinel 26379 sentinel master redis-main | tr -d '\
 
 # A primary that wants a replica refuses writes until it has one. `outrider node add` starts the first replica at the same time.
 await_replica() {
-    local until=$((SECONDS + REPLICA_PATIENCE))
+    local until=$((SECONDS + ${REPLICA_PATIENCE:-0}))
     while [[ ! $(redis_cli redis 6380 info replication) =~ role:slave|state=online ]]; do
         if [ $SECONDS -ge $until ]; then return 1; fi
         sleep 1

@@ -114,6 +114,22 @@ advise_on_watcher() {
     sed 's/^/    /' <<<"$lines"
 }
 
+# watcher.yaml has these keys as they were when it got them.
+advise_on_options() {
+    local key watcher=$ROOT${SETTINGS[BOLABADEN_ETC]}/watcher.yaml keys=()
+    if [ ! -e "$watcher" ]; then return; fi
+    if outrider_orders; then keys+=(ACME_EMAIL ACME_CA); fi
+    if keeps_record; then keys+=(DOMAIN PUBLIC_ADDRESS); fi
+    for key in NODE "${keys[@]}"; do
+        if [ -n "${GIVEN[$key]:-}" ] && ! grep -qF -- "${GIVEN[$key]}" "$watcher"; then
+            warn "$watcher is written once and lacks ${GIVEN[$key]}: write it there too"
+        fi
+    done
+    if [ -n "${CF_DNS_API_TOKEN:-}" ] && outrider_orders && ! keeps_record && ! watcher_has '^dns:'; then
+        warn "the token is not used yet. To have this node keep its DNS records: sudo $HERE/bootstrap.sh --set DNS=cloudflare"
+    fi
+}
+
 # What is written once keeps the address that the node had then.
 advise_on_address() {
     local file files=("${SETTINGS[BOLABADEN_ETC]}/watcher.yaml")

@@ -46,6 +46,9 @@ settle_new_node() { # TARGET
     for key in "${!NEW[@]}"; do
         [[ ${NEW[$key]} =~ $(pattern_of "$key") ]] || die "$(option_of "$key") is '${NEW[$key]}', which is not $(explain "$key")"
     done
+    if [ "$(grep -c redis <<<"${NEW[PROFILES]}")" != "$(grep -c redis <<<"${SETTINGS[PROFILES]}")" ]; then
+        die "$1 would have the profiles '${NEW[PROFILES]}', and this node has '${SETTINGS[PROFILES]}': give redis to all nodes or to none"
+    fi
     [ "${NEW[NODE_ADDRESS]}" != "${SETTINGS[NODE_ADDRESS]}" ] || die "$1 has this node's own address, expected another host"
     for member in $MEMBERS; do
         if [ "$member" = "${NEW[NODE]}=${NEW[NODE_ADDRESS]}" ]; then continue; fi
@@ -106,10 +109,11 @@ say_how_to_add() { # IMAGE...
 
 # A node that serves an older version is drained for its upgrade. One that is new, or half set up, has nothing to drain.
 start_new_node() { # TARGET
-    local bundle=$REMOTE_BUNDLE/helm-free-deploy image=()
+    local bundle=$REMOTE_BUNDLE/helm-free-deploy options=()
     if [ -n "${HOST[build]}" ] && [ "${HOST[build]}" != "$(property "$(own_image)" "$BUILD_FORMAT")" ]; then
-        if is_published; then image=(--image "${SETTINGS[OUTRIDER_IMAGE]}"); fi
-        on "$1" bash $bundle/upgrade.sh "${image[@]}" || return
+        if is_published; then options=(--image "${SETTINGS[OUTRIDER_IMAGE]}"); fi
+        if [ "$ANYWAY" = yes ]; then options+=(--anyway); fi
+        on "$1" bash $bundle/upgrade.sh "${options[@]}" || return
     fi
     on "$1" bash $bundle/bootstrap.sh --no-input "${NEW_OPTIONS[@]}"
 } </dev/null
@@ -125,7 +129,6 @@ await_peer() { # NAME
 
 add_node() { # TARGET
     local images=() others=() redis=() member
-    is_built || die "this node does not run the version in $HERE yet: first run sudo $HERE/upgrade.sh"
     meet_host "$1"
     settle_new_node "$1"
     make_new_options
@@ -142,10 +145,11 @@ add_node() { # TARGET
     bring_settings "$1" || step_failed "the secrets and the registry cannot be copied"
     readarray -t others < <(members_but "${NEW[NODE]}")
     begin_syncs "+${NEW[NODE]}" "${others[@]}"
-    start_new_node "$1" &>"$WORK/start" || { tail -n 20 "$WORK/start" | said_by "${NEW[NODE]}" >&2 && fail "${NEW[NODE]} does not start, see above" "run this again"; }
+    start_new_node "$1" &>"$WORK/start" || { tail -n 20 "$WORK/start" | said_by "${NEW[NODE]}" >&2 && fail "${NEW[NODE]} does not start, see above" "mend that, and run this again; with --anyway if it cannot be taken out for an upgrade"; }
     await_syncs "$(if is_beside; then echo knows; else echo trusts; fi) ${NEW[NODE]}"
     if [ "$FAILED" -eq 0 ]; then await_peer "${NEW[NODE]}"; fi
     [ "$FAILED" -eq 0 ] || exit 1
+    end_removal_drain "${NEW[NODE]}"
     say "${NEW[NODE]} is a node, one of $(wc -w <<<"${NEW[NODES]}")"
     if [ "${NEW[DNS]:-}" = none ]; then say "visitors come to it once ${SETTINGS[DOMAIN]} and *.${SETTINGS[DOMAIN]} have its public address in DNS"; fi
     for member in "${others[@]}"; do pass_on_traefik_report "${member%%=*}" "$WORK/sync-${member%%=*}"; done

@@ -69,6 +69,10 @@ images_to_bring() { # TARGET PROFILES
     done
 } </dev/null
 
+# Packing takes longer than it saves on a link that carries 16 MB in less than half a second.
 bring_images() { # TARGET IMAGE...
-    docker save "${@:2}" | gzip -1 | on "$1" docker load -q >/dev/null
+    local pack=(gzip -1) began=${EPOCHREALTIME//[.,]/}
+    head -c 16M /dev/urandom | on "$1" dd of=/dev/null status=none
+    if [ $((${EPOCHREALTIME//[.,]/} - began)) -lt 500000 ]; then pack=(cat); fi
+    docker save "${@:2}" | "${pack[@]}" | on "$1" docker load -q >/dev/null
 }

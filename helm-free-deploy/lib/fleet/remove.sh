@@ -4,6 +4,7 @@
 
 # How long resolvers keep a record that bootstrap.sh has configured.
 RECORD_SECONDS=60
+REMOVAL="outrider node remove"
 
 # NAME=ADDRESS of the node with that name, first label, address or ssh target. The address is empty once the registry lacks the node.
 find_member() { # WORD
@@ -25,7 +26,7 @@ is_member() { [[ " $MEMBERS" == *" $1="* ]]; } # NAME
 
 # A node whose Outrider is not heard may still serve, so it is drained too; there the drain may fail.
 drain_node() { # NAME ALIVE
-    local options=(--kind node --for 1h --reason "outrider node remove" --wait --timeout 10s) exit=0
+    local options=(--kind node --for 1h --reason "$REMOVAL" --wait --timeout 10s) exit=0
     if [ "$FORCE" = yes ] || [ "$2" = no ]; then options+=(--force); fi
     if has_profile redis && [ "$2" = yes ]; then options+=(--move-primary); fi
     outrider drain "$1" "${options[@]}" || exit=$?
@@ -61,8 +62,31 @@ say_how_to_remove() { # NAME ALIVE REACHED
     if [ "$3" = yes ]; then step "uninstall Outrider there; its other containers go on running"; fi
 }
 
-# Runs on the host. A second run finds the command gone.
-uninstall_there() { if grep -qs 'Made by bootstrap.sh' /usr/local/bin/outrider; then /usr/local/bin/outrider uninstall --yes --force; fi; }
+# Runs on the host, which may have become another node since. An add that failed early has left the secrets and no command.
+uninstall_there() { # NAME
+    if [ ! -e /etc/bolabaden/node.env ]; then
+        rm -rf /etc/bolabaden/secrets/{peers_token,redis_password,cf_api_token,registry} /var/lib/bolabaden/bundle
+    elif ! grep -qixE " *NODE=\"?${1//./\\.}\"?[[:space:]]*" /etc/bolabaden/node.env; then
+        echo "uninstall: this host is another node by now, and is left alone"
+    elif grep -qs 'Made by bootstrap.sh' /usr/local/bin/outrider; then
+        /usr/local/bin/outrider uninstall --yes --force
+    else
+        bash /var/lib/bolabaden/bundle/helm-free-deploy/uninstall.sh --yes --force
+    fi
+}
+
+# Only a node whose Outrider runs can hand the primary over.
+check_primary() { # NAME=ADDRESS
+    if has_profile redis && [ "$(sentinel_says ip)" = "${1#*=}" ]; then
+        die "nothing was changed: ${1%%=*} is not heard, and still has Redis' primary. Start its Outrider, or choose another primary:" \
+            "see \"Only one node is left\" in docs/redis-runbooks.md"
+    fi
+}
+
+# The drain of a removal would else hold for a node that is added under the same name within the hour.
+end_removal_drain() { # NAME
+    if [[ $(outrider drains | grep -F "node $1 " || true) == *"$REMOVAL"* ]]; then outrider undrain "$1" --kind node >/dev/null || true; fi
+}
 
 remove_node() { # WORD
     local removed name alive=no reached=no member others=()
@@ -70,6 +94,7 @@ remove_node() { # WORD
     name=${removed%%=*}
     [ "$name" != "${SETTINGS[NODE]}" ] || die "$name is this node. Run this on another node; on the last one: sudo outrider uninstall"
     if is_heard "$name"; then alive=yes; elif [ $? -eq 2 ]; then die "nothing was changed: run this again when this node's Outrider answers"; fi
+    if [ $alive = no ]; then check_primary "$removed"; fi
     if reach "$removed"; then reached=yes; fi
     readarray -t others < <(members_but "$name")
     for member in $(members_but "$name" "${SETTINGS[NODE]}"); do
@@ -89,7 +114,7 @@ remove_node() { # WORD
     # The last Redis must stop wanting a replica before that replica ends.
     if [ ${#others[@]} -eq 1 ]; then await_syncs "has forgotten $name" && SYNCS=(); fi
     if [ $reached = yes ]; then
-        call_on "${REACHED[$name]}" uninstall_there </dev/null 2>&1 | said_by "$name" || fail "$name is not uninstalled, see above" "run this again"
+        call_on "${REACHED[$name]}" uninstall_there "$name" </dev/null 2>&1 | said_by "$name" || fail "$name is not uninstalled, see above" "run this again"
     fi
     await_syncs "has forgotten $name"
     # One after the other, so that the other Sentinels can still elect a primary.

@@ -34,6 +34,9 @@ abstract class HostCommand extends BaseCommand {
         @Option(names = "--public-address", description = "The address for its DNS record")
         String publicAddress = "";
 
+        @Option(names = "--anyway", description = "Upgrade a node although it cannot be drained")
+        boolean anyway;
+
         @Option(names = "--profiles", description = "What runs there")
         String profiles = "";
 

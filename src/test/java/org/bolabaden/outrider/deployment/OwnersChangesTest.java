@@ -136,6 +136,14 @@ class OwnersChangesTest {
     }
 
     @Test
+    void anOptionThatWatcherYamlDoesNotFollowIsNamed() {
+        Bootstrapped.first(directory, Map.of());
+
+        assertThat(again("--email", "other@example.org").said())
+                .contains("watcher.yaml is written once and lacks other@example.org");
+    }
+
+    @Test
     void aNewHostThatHasARegistryAlreadyKeepsItWhereItIs() throws IOException {
         Files.writeString(
                 Files.createDirectories(directory.resolve("etc/bolabaden")).resolve("services.yaml"), "version: 1\n");

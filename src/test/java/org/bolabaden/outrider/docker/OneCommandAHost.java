@@ -211,6 +211,7 @@ class OneCommandAHost {
 
         NODES.forEach(node -> servesTheWikiByProxyHops(node, 3));
         assertThat(node(1).sh("outrider node list")).hasLineCount(4);
+        assertThat(node(1).sh("outrider drains")).doesNotContain("node4");
     }
 
     @Test
