@@ -85,7 +85,7 @@ check_primary() { # NAME=ADDRESS
 
 # The drain of a removal would else hold for a node that is added under the same name within the hour.
 end_removal_drain() { # NAME
-    if [[ $(outrider drains | grep -F "node $1 " || true) == *"$REMOVAL"* ]]; then outrider undrain "$1" --kind node >/dev/null || true; fi
+    if [[ $(outrider drains | grep -F "$1 " || true) == *"$REMOVAL"* ]]; then outrider undrain "$1" --kind node >/dev/null || true; fi
 }
 
 remove_node() { # WORD
