@@ -72,7 +72,7 @@ class KnownReleasesTest {
                 .matcher(Deployment.text(Path.of("helm-free-deploy/compose.yaml")));
 
         assertThat(image.results())
-                .hasSize(4)
+                .hasSize(5)
                 .allSatisfy(found -> assertThat(releases.doubt(
                                 Map.of("haproxy", "HAProxy", "traefik", "Traefik", "redis", "Redis")
                                         .get(found.group(1)),

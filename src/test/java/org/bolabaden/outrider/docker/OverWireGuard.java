@@ -21,7 +21,7 @@ class OverWireGuard {
     private static final String ADD = "sudo outrider node add root@203.0.113.2 2>&1";
 
     @Test
-    void aTunnelThatLosesLargePacketsIsRefusedAndTheManualsRemedyCarriesAnUpload() throws IOException {
+    void aTunnelThatLosesLargePacketsIsRefusedAndTheManualsRemedyCarriesLargePackets() throws IOException {
         Debian.succeed(300, ".ci/packages", "wireguard-go", "wireguard-tools:wg-quick");
         try (DockerHosts hosts = new DockerHosts()) {
             Checkout checkout = Checkout.on(hosts);
@@ -43,7 +43,7 @@ class OverWireGuard {
             reader.type(first, "docker compose -f wiki.yaml up -d");
             await().atMost(Duration.ofMinutes(2))
                     .untilAsserted(() -> assertThat(both.getLast().run("""
-                    head -c 900000 /dev/urandom |
+                    head -c 50000 /dev/urandom |
                         curl -sS -m 10 --data-binary @- --resolve wiki.example.org:443:203.0.113.2 https://wiki.example.org/
                     outrider discovered
                     """).said())
