@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RedactionIT {
     private static final Pattern LINKED =
             Pattern.compile("(?:src|href|from|import)\\s*=?\\s*[\"'](?:\\./|/?page/)?([a-z-]+\\.[a-z]+)");
-    private static final Pattern LISTED = Pattern.compile("^  ([a-z]+) {2,}\\S", Pattern.MULTILINE);
+    private static final Pattern LISTED = Pattern.compile("^  ([a-z-]+) {2,}\\S", Pattern.MULTILINE);
     /** With what each command does something; one that is new is missed here. */
     private static final Map<String, List<String>> COMMANDS = commands();
 
@@ -63,6 +63,7 @@ class RedactionIT {
         commands.put("import", List.of("import --docker /no-such-socket"));
         commands.put("incidents", List.of("incidents", "incidents SERVICE --json"));
         commands.put("failovers", List.of("failovers"));
+        commands.put("forget-primary", List.of("forget-primary --help"));
         commands.put("certificates", List.of("certificates", "certificates --json"));
         commands.put("drain", List.of("drain n2 --reason test"));
         commands.put("undrain", List.of("undrain n2"));
