@@ -11,11 +11,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Gatherers;
 import org.bolabaden.outrider.fleet.Fleet;
 import org.bolabaden.outrider.fleet.FleetNode;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,35 +46,26 @@ class PlantedFaultsIT {
             for (PlantedFault fault : PlantedFault.of(round.hop())) {
                 Map<Path, String> rendered = renderedFiles(compared.fleet());
                 write(compared.fleet(), rendered, fault::plantIn);
-                List<Finding> found = awaitFindings(
-                        comparison, fewAtATime(setUps), all -> all.stream().anyMatch(fault::isShownBy));
+                List<Finding> found =
+                        awaitFindings(comparison, setUps, all -> all.stream().anyMatch(fault::isShownBy));
                 assertThat(found).as("findings for %s", fault).anyMatch(fault::isShownBy);
 
                 write(compared.fleet(), rendered, text -> text);
-                assertThat(awaitFindings(comparison, () -> Comparison.onlyWith(found), List::isEmpty))
+                assertThat(awaitFindings(comparison, Comparison.onlyWith(found), List::isEmpty))
                         .as("after %s", fault)
                         .isEmpty();
             }
         }
     }
 
-    /** Goes round and round through the set-ups. The first finding is enough, so most set-ups need not be asked. */
-    private static Supplier<List<SetUp>> fewAtATime(List<SetUp> setUps) {
-        List<List<SetUp>> windows =
-                setUps.stream().gather(Gatherers.windowFixed(8)).toList();
-        AtomicInteger asked = new AtomicInteger();
-        return () -> windows.get(asked.getAndIncrement() % windows.size());
-    }
-
     private static List<Finding> awaitFindings(
-            Comparison comparison, Supplier<List<SetUp>> setUps, Predicate<List<Finding>> expected) {
+            Comparison comparison, List<SetUp> setUps, Predicate<List<Finding>> expected) {
         Instant deadline = Instant.now().plus(PATIENCE);
         return await().forever()
                 .pollDelay(Duration.ofSeconds(1))
-                .pollInterval(Duration.ofMillis(100))
                 .pollInSameThread()
                 .until(
-                        () -> comparison.findings(setUps.get()),
+                        () -> comparison.findings(setUps),
                         found -> expected.test(found) || Instant.now().isAfter(deadline));
     }
 
