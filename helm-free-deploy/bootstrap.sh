@@ -70,6 +70,17 @@ if [ $INPUT = auto ]; then
     if [ -t 0 ] && [ -t 1 ]; then INPUT=yes; fi
 fi
 
+# A run that `outrider node add` has started over ssh goes on after a Ctrl-C there. Two runs at once would remove each other's Traefik.
+wait_for_other_runs() {
+    local directory=${ENV_FILE%/*}/secrets
+    if [ ! -d "$directory" ] || ! command -v flock >/dev/null; then return; fi
+    exec 7<"$directory"
+    if ! flock -n 7; then
+        say "waiting for another bootstrap.sh on this host to end"
+        flock 7
+    fi
+}
+
 make_all() {
     CHANGES=()
     make_directories
@@ -154,6 +165,7 @@ where_to_look() {
 ENV_FILE=$ROOT${BOLABADEN_ETC:-/etc/bolabaden}/node.env
 if [ -z "$ROOT" ] && [ $DRY = no ] && [ "$(id -u)" -ne 0 ]; then die "has to be root, or be given --dry-run or --root DIR"; fi
 prefer_own_traefik "$ENV_FILE"
+if [ -z "$ROOT" ] && [ $DRY = no ]; then wait_for_other_runs; fi
 settle "$ENV_FILE" $INPUT
 check_kind_of_node
 check_orderer

@@ -72,7 +72,9 @@ COMPOSE_ENV=${SETTINGS[BOLABADEN_ETC]}/.env
 is_built || die "${SETTINGS[NODE]} does not run the version in $HERE yet: first run there: sudo $HERE/upgrade.sh"
 WORK=$(mktemp -d)
 trap 'close_connections; rm -rf "$WORK"' EXIT
-trap 'say "stopped half-way: run this again, and it finishes what it began" >&2; exit 130' INT TERM
+# The signal may come while a step's output goes into a file.
+exec 8>&2
+trap 'say "stopped half-way: run this again, and it finishes what it began" >&8; exit 130' INT TERM
 
 if [ "$ACTION" = sync ]; then
     sync_here "$AWAITED" "$SENTINELS"

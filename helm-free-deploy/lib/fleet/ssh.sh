@@ -3,7 +3,7 @@
 
 ssh_to() { # TARGET WORD...
     local options=(-o ControlPath="$WORK/ssh-%C" -o ConnectTimeout=5 -o ServerAliveInterval=5)
-    ssh "${options[@]}" -T "${@:2}" -- "$1" ${REMOTE_COMMAND:+"$REMOTE_COMMAND"} 9<&-
+    ssh "${options[@]}" -T "${@:2}" -- "$1" ${REMOTE_COMMAND:+"$REMOTE_COMMAND"} 8>&- 9<&-
 }
 
 CONNECTED=()
