@@ -62,9 +62,15 @@ final class ResultDispatcher {
     }
 
     Optional<Duration> oneMore(ScheduledCheck target, ProbeResult result) {
-        return result.passed() || !target.echoes.isEmpty() || runsCommand(target.plan)
-                ? Optional.empty()
-                : listener.oneMore(target.plan.backend, result);
+        if (result.passed() || !target.echoes.isEmpty() || runsCommand(target.plan)) {
+            return Optional.empty();
+        }
+        try {
+            return listener.oneMore(target.plan.backend, result);
+        } catch (RuntimeException e) {
+            reportFailure(e);
+            return Optional.empty();
+        }
     }
 
     /** Returns true if the check runs a command. Such checks never overlap, since a user's script may hold a lock. */

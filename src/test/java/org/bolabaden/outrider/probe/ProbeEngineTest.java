@@ -309,6 +309,28 @@ class ProbeEngineTest {
     }
 
     @Test
+    void aListenerThatThrowsWhenAskedForOneMoreCheckEndsNoChecks() {
+        AtomicInteger results = new AtomicInteger();
+        try (EngineFixture engine = EngineFixture.telling(new ProbeListener() {
+            @Override
+            public Duration onResult(Backend backend, ProbeResult result) {
+                results.incrementAndGet();
+                return Duration.ZERO;
+            }
+
+            @Override
+            public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
+                throw new IllegalStateException("broken");
+            }
+        })) {
+            engine.replace(Backends.at(EngineFixture.closedPort()).build());
+
+            await().until(() -> results.get() >= 4);
+            assertThat(engine.events).map(Event::name).containsExactly("probe_listener_failed");
+        }
+    }
+
+    @Test
     void closingEndsWhatIsUnderWay() {
         EngineFixture engine = EngineFixture.start();
         CompletableFuture<ProbeResult> asked;
