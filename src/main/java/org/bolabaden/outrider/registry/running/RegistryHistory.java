@@ -42,7 +42,7 @@ public final class RegistryHistory {
     private final EventSink events;
     private final Map<String, String> lastWarnings = new ConcurrentHashMap<>();
     // The registry whose write failed. Only the thread that calls keep uses this field.
-    private Optional<Unkept> unsaved = Optional.empty();
+    private volatile Optional<Unkept> unsaved = Optional.empty();
 
     /** A registry that took effect but could not be written to disk. */
     private record Unkept(LoadedRegistry loaded, Instant since) {}
@@ -91,6 +91,11 @@ public final class RegistryHistory {
     /** Saves the registry again if its last write failed. The same rules for callers apply as for {@link #keep}. */
     public void retryFailedWrite() {
         unsaved.ifPresent(missing -> keep(missing.loaded(), missing.since()));
+    }
+
+    /** Returns true if the last write to disk failed. Any thread may call it. */
+    boolean hasFailedWrite() {
+        return unsaved.isPresent();
     }
 
     /** Returns the saved generations, the newest first. The list is empty if there are none or they cannot be read. */

@@ -185,7 +185,9 @@ public final class RegistryStage {
 
     /** Saves the registry again if its last write to disk failed. */
     public void retryFailedWrite() {
-        disk.execute(history::retryFailedWrite);
+        if (history.hasFailedWrite()) {
+            disk.execute(history::retryFailedWrite);
+        }
     }
 
     // The history has its own thread: flushing a hundred files takes about 400 ms, and a new registry must not wait for
