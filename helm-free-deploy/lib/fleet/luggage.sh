@@ -69,10 +69,25 @@ images_to_bring() { # TARGET PROFILES
     done
 } </dev/null
 
-# Packing takes longer than it saves on a link that carries 16 MB in less than half a second.
+microseconds_of() { # COMMAND...
+    local began=${EPOCHREALTIME//[.,]/}
+    "$@" >/dev/null </dev/null
+    echo $((${EPOCHREALTIME//[.,]/} - began))
+}
+
+# Docker's own program stands for the programs in an image.
+sample() { head -c "$1" "$(command -v docker)"; } # SIZE
+send_sample() { sample "$2" | on "$1" dd of=/dev/null status=none; } # TARGET SIZE
+pack_sample() { sample "$1" | gzip -1; } # SIZE
+
+# Packing pays only if gzip is faster than the link. Both are timed, because a busy host is slow at both.
+packing_pays() { # TARGET
+    local sending=$(($(microseconds_of send_sample "$1" 8M) - $(microseconds_of send_sample "$1" 0)))
+    [ "$(microseconds_of pack_sample 8M)" -lt $sending ]
+}
+
 bring_images() { # TARGET IMAGE...
-    local pack=(gzip -1) began=${EPOCHREALTIME//[.,]/}
-    head -c 16M /dev/urandom | on "$1" dd of=/dev/null status=none
-    if [ $((${EPOCHREALTIME//[.,]/} - began)) -lt 500000 ]; then pack=(cat); fi
+    local pack=(cat)
+    if packing_pays "$1"; then pack=(gzip -1); fi
     docker save "${@:2}" | "${pack[@]}" | on "$1" docker load -q >/dev/null
 }
