@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.peers;
 
+import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -18,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.http.HttpCaller;
 import org.bolabaden.outrider.names.HostResolver;
@@ -69,20 +72,33 @@ final class PeerClient implements AutoCloseable {
     }
 
     /**
-     * Sends a GET request to a peer.
+     * Sends a GET request to a peer. A request without a complete answer in time ends its connection: a peer that has
+     * lost its power never closes it, and all later requests would wait for that one connection.
      *
+     * @param within the time limit for getting a connection, and once more for the answer
      * @param hungUp is called when the connection ends, which may be long after the answer
      * @return a future that fails when there is no complete answer, or the certificates cannot be used
      */
-    Future<Answer> get(String url, Map<String, String> headers, Runnable hungUp) {
-        RequestOptions request = HttpCaller.request(HttpMethod.GET, URI.create(url));
+    Future<Answer> get(String url, Map<String, String> headers, Duration within, Runnable hungUp) {
+        RequestOptions request =
+                HttpCaller.request(HttpMethod.GET, URI.create(url)).setConnectTimeout(within.toMillis());
         headers.forEach(request::putHeader);
         return current()
                 .compose(via -> names.resolve(request).compose(via::request))
                 .compose(open -> {
                     open.connection().closeHandler(closed -> hungUp.run());
-                    return open.send().compose(PeerClient::read);
+                    return open.send()
+                            .compose(PeerClient::read)
+                            .timeout(within.toMillis(), TimeUnit.MILLISECONDS)
+                            .onFailure(unanswered -> open.connection().close());
                 });
+    }
+
+    /** Says why a request failed, without the address that Netty appends to its messages. */
+    static String why(Throwable failure) {
+        return failure instanceof TimeoutException || failure instanceof ConnectTimeoutException
+                ? "no answer in time"
+                : HttpCaller.words(failure).replaceFirst(": [^ /]*/[^ /]+:[0-9]+$", "");
     }
 
     /** Resolves the URL's host to its addresses. */

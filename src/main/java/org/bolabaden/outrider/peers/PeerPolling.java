@@ -122,12 +122,13 @@ final class PeerPolling implements AutoCloseable {
                 headers.put(PeerExchange.WAIT, Long.toString(patience.toMillis()));
             }
             long began = System.nanoTime();
+            Duration within = PeerExchange.DEADLINE.plus(patience);
             settings.tokenFile()
                     .map(file -> justRead.map(Future::succeededFuture)
                             .orElseGet(() -> vertx.executeBlocking(() -> token.read(file), false))
-                            .compose(known -> new Talk(known, headers).begin()))
-                    .orElseGet(() -> send(headers).map(answer -> new Heard(answer, false)))
-                    .timeout(PeerExchange.DEADLINE.plus(patience).toMillis(), TimeUnit.MILLISECONDS)
+                            .compose(known -> new Talk(known, headers, within).begin()))
+                    .orElseGet(() -> send(headers, within).map(answer -> new Heard(answer, false)))
+                    .timeout(within.toMillis(), TimeUnit.MILLISECONDS)
                     .transform(heard -> vertx.executeBlocking(() -> next(pace.pause(
                             handleResult(heard.result(), heard.cause()), Duration.ofNanos(System.nanoTime() - began)))))
                     .otherwise(bug -> new Next(pace.pause(Outcome.FAILED, Duration.ZERO), Optional.empty()))
@@ -160,8 +161,8 @@ final class PeerPolling implements AutoCloseable {
         return Duration.ofMillis(millis - ThreadLocalRandom.current().nextLong(millis / 10 + 1));
     }
 
-    private Future<PeerClient.Answer> send(Map<String, String> headers) {
-        return client.get(asked, headers, this::beginAnew);
+    private Future<PeerClient.Answer> send(Map<String, String> headers, Duration within) {
+        return client.get(asked, headers, within, this::beginAnew);
     }
 
     private void beginAnew() {
@@ -174,9 +175,7 @@ final class PeerPolling implements AutoCloseable {
             return Outcome.FAILED;
         }
         if (heard == null) {
-            return fail(
-                    failure == null ? "no answer" : String.valueOf(failure.getMessage()),
-                    failure instanceof NotBelieved);
+            return fail(failure == null ? "no answer" : PeerClient.why(failure), failure instanceof NotBelieved);
         }
         PeerClient.Answer answer = heard.answer();
         if (answer.status() == NOT_MODIFIED && tag.isPresent() && tag.equals(answer.tag())) {
@@ -248,10 +247,12 @@ final class PeerPolling implements AutoCloseable {
     /** One request to the peer, and a second try if the first answer showed how the request must be authenticated. */
     private final class Talk {
         private final PeerToken.Known known;
+        private final Duration within;
         private final Map<String, String> headers;
         private final Handshake.Call call;
 
-        Talk(PeerToken.Known known, Map<String, String> headers) {
+        Talk(PeerToken.Known known, Map<String, String> headers, Duration within) {
+            this.within = within;
             this.known = known;
             this.headers = headers;
             this.call = new Handshake.Call(peer.value(), known.key(), token.random());
@@ -271,7 +272,7 @@ final class PeerPolling implements AutoCloseable {
                 case Ask.Proof(Question question) -> all.put("Authorization", question.header(known.key()));
                 case Ask.Token itself -> all.put("Authorization", "Bearer " + known.text());
             }
-            return send(all)
+            return send(all, within)
                     .compose(answer -> isTrusted()
                             .compose(trusted -> answer.body().length() == 0
                                     ? Future.succeededFuture(step(ask, answer, again, trusted))

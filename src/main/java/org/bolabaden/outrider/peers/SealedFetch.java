@@ -107,7 +107,7 @@ public final class SealedFetch implements CertificatePeers, EditionPeers {
 
     private static PeerClient.Answer ask(PeerClient client, String url, Map<String, String> headers)
             throws IOException, InterruptedException {
-        return HttpCaller.await(client.get(url, headers, () -> {}), DEADLINE);
+        return HttpCaller.await(client.get(url, headers, DEADLINE, () -> {}), DEADLINE);
     }
 
     private static IOException refusal(PeerClient.Answer answer) {
