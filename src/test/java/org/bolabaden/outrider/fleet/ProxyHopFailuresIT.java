@@ -6,6 +6,11 @@ import static org.bolabaden.outrider.fleet.Reports.eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Phaser;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,6 +77,52 @@ class ProxyHopFailuresIT {
         assertServedByHeaders();
         other.haproxy().start();
         Reports.awaitVisitorsAddress(fleet, other, OPEN);
+    }
+
+    @Test
+    void noRequestFailsForKeptConnectionsThatTheOwnerHasLost() throws IOException {
+        int kept = 20;
+        Phaser together = new Phaser(kept);
+        owner.serve(8111, (request, connection) -> {
+            if (request.path().equals("/together")) {
+                together.arriveAndAwaitAdvance();
+            }
+            return HttpMessage.answer(200, Map.of(), "");
+        });
+        Sites.publish(owner, "busy", "tls: {}", Sites.serviceAt(8111));
+        Sites.publish(other, "local");
+        startWithTheHop();
+        fleet.visitor(Source.STRANGER).awaitStatus(200, other, Sites.url("busy"));
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            IntStream.range(0, kept).forEach(any -> threads.execute(() -> askAnew(Sites.url("busy") + "together")));
+        }
+
+        List<String> ports = portsOfKeptConnections();
+        assertThat(ports).hasSizeGreaterThanOrEqualTo(kept);
+        ports.forEach(port -> Commands.iptables(
+                fleet, owner, "-A INPUT -p tcp --dport 443 --sport " + port + " -j REJECT --reject-with tcp-reset"));
+
+        // A new Traefik has no kept connection to HAProxy, and sends no request again that fails on a new one.
+        other.traefik().restart();
+        eventually(() -> assertThat(askAnew(Sites.url("local"))).isEqualTo(200));
+
+        assertThat(Stream.generate(() -> askAnew(Sites.url("busy"))).limit(kept))
+                .containsOnly(200);
+    }
+
+    private int askAnew(String url) {
+        try (Visitor visitor = fleet.newVisitor(Source.STRANGER)) {
+            return visitor.ask(other, url).status();
+        }
+    }
+
+    private List<String> portsOfKeptConnections() {
+        List<String> command = List.of("ss", "-Htn", "state", "established", "dst", owner.privateAddress() + ":443");
+        return Commands.on(fleet, other.name(), command)
+                .text()
+                .lines()
+                .map(line -> line.split(" +")[2].replaceFirst(".*:", ""))
+                .toList();
     }
 
     @ParameterizedTest
