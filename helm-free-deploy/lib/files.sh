@@ -40,25 +40,27 @@ directory() { # MODE OWNER PATH
     rights "$1" "$2" "$ROOT$3"
 }
 
-# Replaces a file by standard input if that is another; beside it and by a rename, so that nobody reads half of it.
+# Replaces a file by standard input if that differs. It writes beside the file and renames, so that no reader sees half of it.
 put() { # MODE OWNER PATH
-    local path=$ROOT$3 next
-    next=$(mktemp)
-    cat >"$next"
-    if cmp -s "$next" "$path"; then
+    local path=$ROOT$3 next present='' draft LC_ALL=C
+    IFS= read -r -d '' next || true
+    if [ -r "$path" ]; then IFS= read -r -d '' present <"$path" || true; fi
+    if [ -r "$path" ] && [ "$next" = "$present" ]; then
         rights "$1" "$2" "$path"
-    else
-        changed "$path"
-        TOUCHED[$3]=yes
-        if writing; then
-            mkdir -p "${path%/*}"
-            echo "$3" >>"$(unfinished)"
-            install -m "$1" "$next" "$path.next"
-            if [ $EUID -eq 0 ]; then chown "$2" "$path.next"; fi
-            mv "$path.next" "$path"
-        fi
+        return
     fi
-    rm -f "$next"
+    changed "$path"
+    TOUCHED[$3]=yes
+    if writing; then
+        mkdir -p "${path%/*}"
+        echo "$3" >>"$(unfinished)"
+        draft=$(mktemp)
+        printf '%s' "$next" >"$draft"
+        install -m "$1" "$draft" "$path.next"
+        rm "$draft"
+        if [ $EUID -eq 0 ]; then chown "$2" "$path.next"; fi
+        mv "$path.next" "$path"
+    fi
 }
 
 # The same for what becomes somebody else's once it is there.

@@ -21,11 +21,13 @@ sources() {
     } | sha256sum | cut -c 1-16
 }
 
+SOURCES=''
 is_built() {
     if is_published; then
         has_image "$(edge_image)" && [ "$(property "$(edge_image)" '{{.Id}}')" = "$(property "${SETTINGS[OUTRIDER_IMAGE]}" '{{.Id}}')" ]
     else
-        [ "$(property "$(edge_image)" "{{index .Config.Labels \"$SOURCES_LABEL\"}}")" = "$(sources)" ]
+        SOURCES=${SOURCES:-$(sources)}
+        [ "$(property "$(edge_image)" "{{index .Config.Labels \"$SOURCES_LABEL\"}}")" = "$SOURCES" ]
     fi
 }
 
@@ -66,8 +68,9 @@ build_images() {
         { has_image "$published" || docker pull "$published"; } && docker tag "$published" "$(edge_image)"
         return
     fi
+    SOURCES=$(sources)
     if is_prebuilt; then target=(--target prebuilt); fi
     DOCKER_BUILDKIT=1 docker build -f "$source/src/main/docker/Dockerfile.${SETTINGS[OUTRIDER_BUILD]}" "${target[@]}" -t "$(base_image)" "$source" &&
         compose build outrider &&
-        echo "FROM $(edge_image)" | DOCKER_BUILDKIT=1 docker build --label "$SOURCES_LABEL=$(sources)" -t "$(edge_image)" -
+        echo "FROM $(edge_image)" | DOCKER_BUILDKIT=1 docker build --label "$SOURCES_LABEL=$SOURCES" -t "$(edge_image)" -
 }

@@ -39,18 +39,33 @@ stand_in() { # ADDRESS PORT...
         }' "$@"
 }
 
+# Prints "PORT WHY" for each port that the nodes need and that does not answer.
+unreachable_ports() { # ADDRESS
+    local port why
+    for port in 9180 443; do
+        why=$(why_unreachable "$1" $port)
+        if [ -n "$why" ]; then echo "$port $why"; fi
+    done
+}
+
+unreachable_from() { # TARGET ADDRESS
+    on "$1" bash -c "$(declare -f why_unreachable unreachable_ports); unreachable_ports \"\$1\"" - "$2" </dev/null
+}
+
 # A missing link to a third node is no fault: requests go round it.
-judge_link() { # FROM TO ADDRESS PORT WHY NEEDED
-    if [ -z "$5" ]; then return; fi
-    if [ "$6" = yes ]; then
-        fail "$1 does not reach $2 at $3, port $4: $5" "let the firewalls pass TCP 80, 443 and 9180 between the nodes; see docs/private-network.md"
-    else
-        warn "$1 does not reach $2 at $3, port $4: $5. Visitors' requests will go by way of another node"
-    fi
+judge_link() { # FROM TO ADDRESS NEEDED UNREACHABLE PORTS
+    local port why
+    while read -r port why && [ -n "$port" ]; do
+        if [ "$4" = yes ]; then
+            fail "$1 does not reach $2 at $3, port $port: $why" "let the firewalls pass TCP 80, 443 and 9180 between the nodes; see docs/private-network.md"
+        else
+            warn "$1 does not reach $2 at $3, port $port: $why. Visitors' requests will go by way of another node"
+        fi
+    done <<<"$5"
 }
 
 check_network() { # TARGET NAME ADDRESS
-    local member name port needed before=$FAILED why ready listener
+    local member name needed before=$FAILED ready listener
     coproc LISTENER { call_on "$1" stand_in "$3" 9180 443 2>/dev/null; }
     listener=$LISTENER_PID
     if ! read -r -t 15 ready <&"${LISTENER[0]:-0}"; then
@@ -60,16 +75,12 @@ check_network() { # TARGET NAME ADDRESS
     for member in $(members_but "$2"); do
         name=${member%%=*} needed=no
         if [ "$name" = "${SETTINGS[NODE]}" ]; then needed=yes; fi
-        for port in 9180 443; do
-            judge_link "$2" "$name" "${member#*=}" $port "$(call_on "$1" why_unreachable "${member#*=}" $port </dev/null)" $needed
-            why=''
-            if [ "$ready" = ready ] && [ $needed = yes ]; then
-                why=$(why_unreachable "$3" $port)
-            elif [ "$ready" = ready ] && [ -n "${REACHED[$name]:-}" ]; then
-                why=$(call_on "${REACHED[$name]}" why_unreachable "$3" $port </dev/null)
-            fi
-            judge_link "$name" "$2" "$3" $port "$why" $needed
-        done
+        judge_link "$2" "$name" "${member#*=}" $needed "$(unreachable_from "$1" "${member#*=}")"
+        if [ "$ready" = ready ] && [ $needed = yes ]; then
+            judge_link "$name" "$2" "$3" $needed "$(unreachable_ports "$3")"
+        elif [ "$ready" = ready ] && [ -n "${REACHED[$name]:-}" ]; then
+            judge_link "$name" "$2" "$3" $needed "$(unreachable_from "${REACHED[$name]}" "$3")"
+        fi
     done
     if [ -n "${LISTENER[1]:-}" ]; then eval "exec ${LISTENER[1]}>&-"; fi
     wait "$listener" || true
