@@ -107,10 +107,11 @@ public final class DrainsJson {
     static Drain drain(
             org.bolabaden.outrider.drain.Drain drain, Stages stages, Map<BackendId, SessionCount.Busy> busy) {
         Map<BackendId, SessionCount.Busy> servers = new TreeMap<>();
-        drain.target().among(stages.services()).stream()
-                .filter(busy::containsKey)
-                .forEach(backend -> servers.put(backend, busy.get(backend)));
-        Optional<Map<BackendId, SessionCount.Busy>> open = Optional.of(servers).filter(known -> !known.isEmpty());
+        List<BackendId> drained = drain.target().among(stages.services());
+        drained.stream().filter(busy::containsKey).forEach(backend -> servers.put(backend, busy.get(backend)));
+        // A node without backends has no sessions, although HAProxy says nothing of it.
+        Optional<Map<BackendId, SessionCount.Busy>> open =
+                Optional.of(servers).filter(known -> !known.isEmpty() || drained.isEmpty());
         return new Drain(
                 drain.target().toString(),
                 drain.target().kind().word(),
