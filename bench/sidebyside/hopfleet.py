@@ -44,6 +44,7 @@ class Host:
         # Short: a UNIX socket's path has at most 107 bytes.
         self._sockets = stack.enter_context(tempfile.TemporaryDirectory(prefix="ob"))
         self.haproxy = haproxy.Runtime(f"{self._sockets}/s")
+        self.started: dict[str, subprocess.Popen] = {}
         os.makedirs(f"{self._directory}/dynamic")
 
     def _write(self, name: str, content: str | dict[str, Any]) -> str:
@@ -54,7 +55,8 @@ class Host:
         return path
 
     def _start(self, log: str, command: list[str], env: dict[str, str] | None = None) -> subprocess.Popen:
-        return self._stack.enter_context(running(self._lan.on(self.name, *command), f"{self._directory}/{log}.log", env))
+        self.started[log] = self._stack.enter_context(running(self._lan.on(self.name, *command), f"{self._directory}/{log}.log", env))
+        return self.started[log]
 
     def _write_certificate(self) -> None:
         certificate = {"certFile": f"{self._scratch}/nodes.pem", "keyFile": f"{self._scratch}/nodes.key"}

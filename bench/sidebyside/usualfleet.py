@@ -41,6 +41,7 @@ class UsualNode(Host):
         twins = [f"twin{number}" for number in range(TWINS)] if name in NODES[:2] else []
         self._sites = twins + [f"site{NODES.index(name)}-{number}" for number in range(CONTAINERS // len(NODES) - len(twins))]
         self.outrider: subprocess.Popen
+        self._servers: list[redis.Server] = []
 
     def start_applications(self) -> None:
         text = APPLICATIONS.format(dir=self._directory, log=self.applications_log, port=CONTAINER_PORT, login=LOGIN_PORT)
@@ -72,6 +73,7 @@ class UsualNode(Host):
         return {"routers": routers, "services": services, "middlewares": {"login": {"forwardAuth": {"address": f"http://127.0.0.1:{LOGIN_PORT}"}}}}
 
     def start_outrider(self, artefact: str, servers: redis.Fleet) -> None:
+        self._servers = [server for server in servers.redis + servers.sentinels if server.address == self.address]
         main = {
             "port": 6379,
             "sentinel": {"master": redis.MASTER, "sentinels": [str(sentinel) for sentinel in servers.sentinels]},
@@ -94,6 +96,12 @@ class UsualNode(Host):
         }
         self._write("watcher.yaml", watcher)
         self.outrider = self._start("outrider", outrider.command(artefact) + ["run", "--config", self._directory], outrider.environment(artefact))
+
+    def neighbours(self) -> dict[str, int]:
+        """The process ids of the other programs of the node."""
+        worker = subprocess.check_output(["pgrep", "--newest", "--parent", str(self.started["haproxy"].pid)])
+        proxies = {"Traefik": self.started["traefik"].pid, "HAProxy": int(worker)}
+        return proxies | {name: server.process.pid for name, server in zip(["Redis", "Sentinel"], self._servers) if server.process}
 
     def scrape(self) -> str:
         with contextlib.closing(http.client.HTTPConnection(self.address, 9180, timeout=30)) as connection:
