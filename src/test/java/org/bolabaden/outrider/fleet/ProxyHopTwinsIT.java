@@ -141,6 +141,15 @@ class ProxyHopTwinsIT {
     }
 
     @Test
+    void aNodeWithoutContainersHasNoSessionsToWaitFor() {
+        Pki.Programs.Ended drain = alder.outrider().run("drain", cedar.name(), "--wait");
+        alder.outrider().run("undrain", cedar.name());
+
+        assertThat(drain.exit()).as(drain.text()).isZero();
+        assertThat(drain.text()).contains("no session is left");
+    }
+
+    @Test
     void aTwinIsRedeployedWithoutAFailedRequest() throws IOException {
         String script = "touch begun; until [ -e done ] || [ ! -e begun ]; do sleep 0.05; done";
         String config = alder.directory().resolve("etc").toString();
