@@ -115,9 +115,13 @@ class ContainersWithLabels {
                 .forEach(CompletableFuture::join);
 
         allAnswerEverywhere();
-        assertThat(hosts.node(1).sh(TraefikHosts.outrider() + " discovered"))
-                .contains("nonsense@docker", "has this node's name in it")
-                .doesNotContain("warning");
+        String discovered = hosts.node(1).sh(TraefikHosts.outrider() + " discovered");
+        assertThat(discovered).contains("nonsense@docker", "has this node's name in it");
+        assertThat(discovered.lines().filter(line -> line.contains("warning")))
+                .as("only the two warnings of the hop by headers")
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("websecure.proxyProtocol.trustedIPs"),
+                        second -> assertThat(second).contains("its own list of trusted proxies"));
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.dns.update.CloudflareStandIn;
 
-/** Three Docker hosts, each with a Traefik of its user's and an Outrider, set up as docs/discovery.md says and no further. */
+/** Three Docker hosts, each with a Traefik of its user's and an Outrider, that pass requests on by headers. */
 final class TraefikHosts implements Cluster, AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(2);
     // Keeps a connection to each node, and prints how many seconds after the first one the last one answers for a host.
