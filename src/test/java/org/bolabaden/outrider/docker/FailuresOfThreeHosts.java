@@ -147,7 +147,7 @@ class FailuresOfThreeHosts {
         DockerHost flapping = nodes.node(1);
         DockerHost other = nodes.node(2);
 
-        new Scenario(nodes, "a container stops while the only other one is held for coming and going")
+        Outcome outcome = new Scenario(nodes, "a container stops while the only other one is held for coming and going")
                 .happens(() -> {
                     for (String then : List.of("up", "held")) {
                         flapping.sh("docker stop www");
@@ -159,8 +159,10 @@ class FailuresOfThreeHosts {
                     other.sh("docker stop www");
                 })
                 .settlesWhen(() -> othersMiss(other))
-                .mended(() -> other.sh("docker start www"))
-                .neverFailed(Nodes.SITE);
+                .mended(() -> other.sh("docker start www"));
+
+        tellFailures(outcome);
+        outcome.neverFailed(Nodes.SITE);
     }
 
     private void awaitVerdict(DockerHost node, String verdict) {
