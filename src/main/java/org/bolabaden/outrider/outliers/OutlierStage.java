@@ -48,7 +48,7 @@ public final class OutlierStage implements Stage, CauseSource {
     private final EventSink events;
     private final Worker worker;
     private final CounterGrowth<BackendId> haproxy = new CounterGrowth<>();
-    private final CounterGrowth<String> traefik = new CounterGrowth<>();
+    private final TraefikOutcomes traefik = new TraefikOutcomes();
     private final Map<ServiceName, ServiceWatch> watches = new HashMap<>();
     private final Map<ServiceName, CompletableFuture<FrontPages>> asking = new HashMap<>();
     private volatile boolean enabled = true;
@@ -123,9 +123,8 @@ public final class OutlierStage implements Stage, CauseSource {
 
     private void count(Plan plan, Instant now) {
         haproxy.next(inputs.haproxy().get(), now).forEach((backend, outcomes) -> count(Set.of(backend), outcomes, now));
-        TraefikServices services = new TraefikServices(plan, inputs.routers().get());
-        traefik.next(inputs.traefik().get(), now)
-                .forEach((name, outcomes) -> services.behind(name).forEach(backends -> count(backends, outcomes, now)));
+        traefik.next(inputs.traefik().get(), plan, inputs.routers().get(), now)
+                .forEach(counted -> count(counted.backends(), counted.outcomes(), now));
     }
 
     private void count(Set<BackendId> backends, Outcomes outcomes, Instant now) {

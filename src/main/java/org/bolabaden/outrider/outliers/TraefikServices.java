@@ -28,10 +28,17 @@ final class TraefikServices {
 
     private final Plan plan;
     private final Optional<TraefikConfig> traefik;
+    private final Map<ServiceName, List<Backend>> takenOut;
     private @Nullable Map<String, List<BackendId>> containers;
 
-    /** Creates the mapping. Traefik's configuration supplies the services of this node's own containers. */
-    TraefikServices(Plan plan, Optional<TraefikConfig> traefik) {
+    /**
+     * Creates the mapping. Traefik's configuration supplies the services of this node's own containers.
+     *
+     * @param takenOut backends that the plan no longer has ready, and that may still have had requests
+     */
+    TraefikServices(Plan plan, Optional<TraefikConfig> traefik, Set<Backend> takenOut) {
+        this.takenOut = takenOut.stream()
+                .collect(Collectors.groupingBy(backend -> backend.id().service()));
         this.plan = plan;
         this.traefik = traefik;
     }
@@ -52,15 +59,24 @@ final class TraefikServices {
         List<String> parts = List.of(poolAndServer[0].split(":", -1));
         return planned(parts.getFirst())
                 .filter(service -> !isCountedByHaproxy(service.service(), parts))
-                .map(service -> service.servers().stream()
-                        .filter(server -> server.admin() == ServerPlan.Admin.READY)
-                        .map(ServerPlan::backend)
+                .map(service -> members(service)
                         .filter(backend -> poolAndServer.length > 1
                                 ? backend.id().serverName().equals(poolAndServer[1])
                                 : isIn(parts.subList(1, parts.size()), backend, service.service()))
                         .map(Backend::id)
                         .collect(Collectors.toSet()))
                 .filter(backends -> !backends.isEmpty());
+    }
+
+    private Stream<Backend> members(ServicePlan service) {
+        return Stream.concat(
+                ready(service), takenOut.getOrDefault(service.service().name(), List.of()).stream());
+    }
+
+    static Stream<Backend> ready(ServicePlan service) {
+        return service.servers().stream()
+                .filter(server -> server.admin() == ServerPlan.Admin.READY)
+                .map(ServerPlan::backend);
     }
 
     private Optional<ServicePlan> planned(String name) {

@@ -34,7 +34,7 @@ import org.bolabaden.outrider.registry.TestBackends;
 import org.bolabaden.outrider.sentinel.Primary;
 
 /** Builds circumstances: backends are of the one service {@code site}, and planned for at {@link #NOW}, unless said otherwise. */
-final class Situation {
+public final class Situation {
     static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
 
     private final Map<ServiceName, List<Backend>> backends = new LinkedHashMap<>();
@@ -50,7 +50,7 @@ final class Situation {
     private Drains drains = Drains.NONE;
     private Instant now = NOW;
 
-    static Backend peer(String node) {
+    public static Backend peer(String node) {
         return TestBackends.peer("site", node, 80);
     }
 
@@ -85,14 +85,14 @@ final class Situation {
         return with(backend, BackendSnapshot.of(verdict(status)));
     }
 
-    Situation up(Backend... some) {
+    public Situation up(Backend... some) {
         for (Backend backend : some) {
             with(backend, Status.UP);
         }
         return this;
     }
 
-    Situation down(Backend... some) {
+    public Situation down(Backend... some) {
         for (Backend backend : some) {
             with(backend, Status.DOWN);
         }
@@ -236,7 +236,7 @@ final class Situation {
         return new EventSilences(circumstances.registry(), drains, circumstances::alive, now);
     }
 
-    PlanResult decide() {
+    public PlanResult decide() {
         return Planner.plan(1, circumstances());
     }
 
