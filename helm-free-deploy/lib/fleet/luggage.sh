@@ -80,10 +80,14 @@ sample() { head -c "$1" "$(command -v docker)"; } # SIZE
 send_sample() { sample "$2" | on "$1" dd of=/dev/null status=none; } # TARGET SIZE
 pack_sample() { sample "$1" | gzip -1; } # SIZE
 
-# Packing pays only if gzip is faster than the link. Both are timed, because a busy host is slow at both.
+# Packing pays only if gzip is faster than the link. Both are timed, because a busy host is slow at both. One stalled sample proves nothing.
 packing_pays() { # TARGET
-    local sending=$(($(microseconds_of send_sample "$1" 8M) - $(microseconds_of send_sample "$1" 0)))
-    [ "$(microseconds_of pack_sample 8M)" -lt $sending ]
+    local packing login
+    sample 8M >/dev/null
+    packing=$(microseconds_of pack_sample 8M) login=$(microseconds_of send_sample "$1" 0)
+    for _ in 1 2; do
+        [ $(($(microseconds_of send_sample "$1" 8M) - login)) -gt "$packing" ] || return 1
+    done
 }
 
 bring_images() { # TARGET IMAGE...
