@@ -40,8 +40,8 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
     private static final Duration WITHOUT_VISITORS = Duration.ofSeconds(4);
     private static final int SHARE = 100;
     private static final long OLDEST = 3 * INTERVAL.toNanos();
-    // Only the third failure in a row is reported, because Traefik may start after Outrider.
-    private static final int REPORTED_AT = 3;
+    // Only this many failures in a row are reported, which take 20 s or more, because Traefik may start after Outrider.
+    static final int REPORTED_AT = 11;
     private static final Duration STOP_TIMEOUT = Duration.ofMillis(500);
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
 
@@ -80,7 +80,8 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
         worker.start();
     }
 
-    private Duration turn() {
+    /** Reads once, and returns the pause before the next reading. */
+    Duration turn() {
         long began = System.nanoTime();
         Optional<Map<String, ResponseCounts>> before = responses();
         try {
@@ -90,10 +91,12 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
         }
         long took = System.nanoTime() - began;
         quickest = Math.min(took, quickest + quickest / 8);
+        if (last == null) {
+            // The failures of visitors are counted only from the first reading on.
+            return failures < REPORTED_AT ? SHORTEST_PAUSE : WITHOUT_VISITORS;
+        }
         Duration shortest = responses().equals(before) ? WITHOUT_VISITORS : SHORTEST_PAUSE;
-        return last == null
-                ? INTERVAL
-                : Duration.ofNanos(Math.clamp(quickest * SHARE, shortest.toNanos(), INTERVAL.toNanos()));
+        return Duration.ofNanos(Math.clamp(quickest * SHARE, shortest.toNanos(), INTERVAL.toNanos()));
     }
 
     /** Asks the worker to read the metrics now, unless the last reading failed. Never blocks. */

@@ -7,6 +7,7 @@ import static org.bolabaden.outrider.traefik.Renderings.service;
 
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -90,7 +91,7 @@ class TraefikMetricsTest {
         try (WebBackend page = WebBackend.named("a page without a counter")) {
             page.stop();
             url.set(Optional.of(URI.create("http://127.0.0.1:" + page.port() + "/metrics")));
-            for (int i = 0; i < 5; i++) {
+            for (int i = 0; i < TraefikMetrics.REPORTED_AT + 2; i++) {
                 assertThat(read()).containsExactly("outrider_traefik_up 0.0");
             }
             page.start();
@@ -103,6 +104,21 @@ class TraefikMetricsTest {
                     .containsExactly("traefik_metrics_failed", "traefik_metrics_recovered");
             assertThat(events.getFirst().reason().orElseThrow())
                     .contains("127.0.0.1:" + page.port() + "/metrics", "refused");
+        }
+    }
+
+    @Test
+    void aTraefikThatStartsLateIsAskedEveryTwoSecondsAndReportedAfterTwenty() {
+        try (WebBackend page = WebBackend.named("a page without a counter")) {
+            page.stop();
+            url.set(Optional.of(URI.create("http://127.0.0.1:" + page.port() + "/metrics")));
+            List<Duration> pauses = new ArrayList<>();
+
+            for (Duration pause = metrics.turn(); events.isEmpty() && pauses.size() < 100; pause = metrics.turn()) {
+                pauses.add(pause);
+            }
+
+            assertThat(pauses).hasSize(10).containsOnly(Duration.ofSeconds(2));
         }
     }
 
