@@ -30,7 +30,7 @@ record NewPools(Map<String, Instant> told) {
     private static final String REMEDY = "If the copies have data of their own, let their router's middleware set "
             + Copies.HEADER
             + " to one-at-a-time or this-node-only; if not, to pool (docs/discovery.md, \"The same container"
-            + " on several nodes\"). Outrider cannot see outrider.enable=false on a node without discovery.docker.";
+            + " on several nodes\"). The label outrider.enable=false works too, on a node that has discovery.docker.";
 
     NewPools after(List<SharedRoute> routes, Instant now) {
         Set<String> served = routes.stream().map(route -> route.route().host()).collect(Collectors.toSet());
@@ -68,7 +68,7 @@ record NewPools(Map<String, Instant> told) {
                         "",
                         pools.stream().map(NewPools::what).collect(Collectors.joining("; ")),
                         REMEDY,
-                        now,
+                        told.getOrDefault(first.route().host(), now),
                         new Cause.About(Optional.empty(), Optional.empty(), Optional.empty()),
                         List.of()));
     }

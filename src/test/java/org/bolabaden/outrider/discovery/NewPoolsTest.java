@@ -32,6 +32,7 @@ class NewPoolsTest {
         NewPools told = new NewPools(Map.of()).after(POOL, NOW);
 
         assertThat(told.note(POOL, NOW).orElseThrow().title()).isEqualTo("ledger.example.org has become a pool");
+        assertThat(told.note(POOL, NOW.plusSeconds(60)).orElseThrow().since()).isEqualTo(NOW);
         assertThat(told.note(POOL, NOW.plus(Duration.ofDays(1)))).isEmpty();
     }
 
