@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.bolabaden.outrider.acceptance.Outcome;
 import org.bolabaden.outrider.acceptance.Request;
@@ -146,23 +147,45 @@ class FailuresOfThreeHosts {
     void oneThatIsHeldForComingAndGoingTakesOverAtOnce() throws Exception {
         DockerHost flapping = nodes.node(1);
         DockerHost other = nodes.node(2);
+        List<Stop> stops = new ArrayList<>();
 
         Outcome outcome = new Scenario(nodes, "a container stops while the only other one is held for coming and going")
                 .happens(() -> {
                     for (String then : List.of("up", "held")) {
-                        flapping.sh("docker stop www");
+                        stops.add(Stop.of(flapping));
                         awaitVerdict(flapping, "down");
                         flapping.sh("docker start www");
                         awaitVerdict(flapping, then);
                     }
                     awaitStandingBy(flapping);
-                    other.sh("docker stop www");
+                    stops.add(Stop.of(other));
                 })
                 .settlesWhen(() -> othersMiss(other))
                 .mended(() -> other.sh("docker start www"));
 
         tellFailures(outcome);
-        outcome.neverFailed(Nodes.SITE);
+        outcome.lostNothingOf(Nodes.SITE);
+        List<Request> failed = new ArrayList<>(outcome.visits());
+        failed.removeIf(visit -> visit.isWrite() || !visit.failed());
+        stops.forEach(
+                stop -> failed.stream().filter(stop::mayHaveCut).findFirst().ifPresent(failed::remove));
+        assertThat(failed).as("failed, beyond one request for each stop").isEmpty();
+    }
+
+    /**
+     * The time in which {@code docker stop} ran. An nginx that ends resets a connection that it has not accepted yet, and Traefik
+     * does not send that request twice. So a stop may cut one request, as on one host. A late takeover fails several in a row.
+     */
+    private record Stop(long began, long ended) {
+        static Stop of(DockerHost node) {
+            long began = System.currentTimeMillis();
+            node.sh("docker stop www");
+            return new Stop(began, System.currentTimeMillis());
+        }
+
+        boolean mayHaveCut(Request visit) {
+            return visit.outcome().equals("502") && visit.ended() >= began && visit.began() <= ended;
+        }
     }
 
     private void awaitVerdict(DockerHost node, String verdict) {
