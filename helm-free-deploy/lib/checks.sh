@@ -160,8 +160,8 @@ check_firewall() {
     if command -v ufw >/dev/null && ufw status 2>/dev/null | grep '^Status: active' >/dev/null; then
         ok "ufw is active; once: sudo ufw allow 80,443/tcp; sudo ufw allow proto tcp from PRIVATE_NETWORK to $address port $private"
     elif command -v nft >/dev/null && nft list ruleset 2>/dev/null | grep 'hook input.*policy drop' >/dev/null; then
-        ok "nftables drops by default; let everybody reach TCP 80 and 443, and the nodes TCP $private at $address"
+        ok "nftables drops by default; open TCP 80 and 443 to all, and TCP $private at $address to the nodes"
     else
-        warn "no firewall that drops by default is seen: TCP $private at $address are for the nodes alone"
+        warn "found no firewall that drops by default. If others than your nodes can reach $address, close TCP $private to them (docs/install.md)"
     fi
 }
