@@ -83,7 +83,7 @@ check_primary() { # NAME=ADDRESS
     fi
 }
 
-# The drain of a removal would else hold for a node that is added under the same name within the hour.
+# The drain of a removal would else stay in `status` for an hour, and hold for a node that is added under the same name.
 end_removal_drain() { # NAME
     if [[ $(outrider drains | grep -F "$1 " || true) == *"$REMOVAL"* ]]; then outrider undrain "$1" --kind node >/dev/null || true; fi
 }
@@ -122,6 +122,7 @@ remove_node() { # WORD
         if has_profile redis && [ "$FAILED" -eq 0 ]; then sync_on "$member" --await "-$name" --sentinel || sync_failed "${member%%=*}"; fi
     done
     [ "$FAILED" -eq 0 ] || exit 1
+    end_removal_drain "$name"
     note_target "$name"
     say "$name is removed, and $(wc -w <<<"${others[*]}") remain"
     if is_beside; then say "take its address out of proxyProtocol.trustedIPs of your Traefik on each node"; fi

@@ -187,6 +187,7 @@ class OneCommandAHost {
         for (DockerHost node : NODES.subList(0, 3)) {
             assertThat(trustedBy(node)).doesNotContain("10.8.0.4", "node4");
             servesTheWikiByProxyHops(node, 2);
+            await().atMost(PATIENCE).until(() -> node.sh("outrider drains"), drains -> !drains.contains("node4"));
         }
         String token = node(1).sh("cat /etc/bolabaden/secrets/peers_token").strip();
         assertThat(node(4).sh("""
