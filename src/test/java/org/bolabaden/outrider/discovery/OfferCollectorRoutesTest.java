@@ -1,0 +1,40 @@
+package org.bolabaden.outrider.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.bolabaden.outrider.discovery.DoorRoutersTraefik.HOST;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What an offered route tells the other nodes of its routers and its service. */
+class OfferCollectorRoutesTest {
+    private final DoorRoutersTraefik traefik = DoorRoutersTraefik.usual();
+
+    @ParameterizedTest
+    @CsvSource({"10, 20, second@docker", "20, 10, first@docker"})
+    void ofTwoRoutersWithOneRuleTheHigherIsOffered(int first, int second, String offered) {
+        traefik.secure("first", HOST, "service: app, priority: " + first)
+                .secure("second", HOST, "service: app, priority: " + second);
+
+        assertThat(traefik.judged().offered())
+                .extracting(OfferedRoute::router, Offers::priority)
+                .containsExactly(tuple(offered, 20));
+    }
+
+    @Test
+    void aRouterThatOnlyRedirectsIsSharedWithoutAPathToCheck() {
+        traefik.secure("app", HOST, "service: noop@internal, middlewares: [moved]");
+
+        assertThat(traefik.app().path()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"grpc, true", "app, false"})
+    void onlyAServiceThatSpeaksH2cNeedsHttp2AllTheWay(String service, boolean http2) {
+        traefik.secure("app", HOST, "service: " + service);
+
+        assertThat(traefik.app().http2()).isEqualTo(http2);
+    }
+}
