@@ -52,7 +52,8 @@ final class OfferCollector {
         atDoors.forEach(this::judge);
         judgeOthers(roots.stream().filter(router -> door(router).isEmpty()), atDoors);
         List<WideRouter> wide = doors.stream().flatMap(DoorRouters::wideRouters).toList();
-        return new OfferRules.Judged(List.copyOf(offered.values()), home, closed, containers, wide);
+        return new OfferRules.Judged(
+                offered.values().stream().map(this::withRedirect).toList(), home, closed, containers, wide);
     }
 
     /**
@@ -159,7 +160,7 @@ final class OfferCollector {
                         .flatMap(passage -> passage.services().stream())
                         .anyMatch(TraefikService::h2c),
                 target.sticky(),
-                legs(door.scheme(), leg),
+                Map.of(door.scheme(), leg),
                 now,
                 Optional.empty(),
                 local.copies().ofHost(host));
@@ -167,12 +168,16 @@ final class OfferCollector {
         containers.put(route.key(), OwnContainer.of(passages));
     }
 
-    /** An entry point that redirects to HTTPS does so for the visitors of other nodes too. */
-    private Map<EdgeScheme, OfferedLeg> legs(EdgeScheme scheme, OfferedLeg leg) {
-        return scheme == EdgeScheme.HTTPS && names.redirects()
-                ? Map.of(
-                        scheme, leg, EdgeScheme.HTTP, new OfferedLeg(leg.priority(), leg.priority(), "", HopNeeds.NONE))
-                : Map.of(scheme, leg);
+    /**
+     * An entry point that redirects to HTTPS does so for the visitors of other nodes too. A plain router that ranks above
+     * the redirect gets the requests itself, so its leg stays, with its needs.
+     */
+    private OfferedRoute withRedirect(OfferedRoute route) {
+        return route.leg(EdgeScheme.HTTPS)
+                .filter(any -> names.redirects() && route.leg(EdgeScheme.HTTP).isEmpty())
+                .map(leg ->
+                        route.with(EdgeScheme.HTTP, new OfferedLeg(leg.priority(), leg.priority(), "", HopNeeds.NONE)))
+                .orElse(route);
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.bolabaden.outrider.discovery.DoorRoutersTraefik.HOST;
 
+import org.bolabaden.outrider.registry.EdgeScheme;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,19 @@ class OfferCollectorRoutesTest {
         assertThat(traefik.judged().offered())
                 .extracting(OfferedRoute::router, Offers::priority)
                 .containsExactly(tuple(offered, 20));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"aaa, 21", "plain, 21", "plain, 15"})
+    void aPlainRouterAboveTheEntryPointsRedirectKeepsItsNeeds(String name, int priority) {
+        traefik.entryPoint("web", "address: ':80', http: {redirections: {entryPoint: {to: websecure, priority: 10}}}")
+                .secure("app", HOST, "service: app, priority: 21")
+                .router(name, HOST, "service: app, entryPoints: [web], middlewares: [nodes], priority: " + priority);
+
+        OfferedLeg plain = traefik.app().leg(EdgeScheme.HTTP).orElseThrow();
+
+        assertThat(plain.priority()).isEqualTo(priority);
+        assertThat(plain.needs().terms().matter()).isTrue();
     }
 
     @Test
