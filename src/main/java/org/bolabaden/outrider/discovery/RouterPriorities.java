@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.discovery;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -165,11 +166,12 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
                 .map(OfferedLeg::priority);
     }
 
+    /** This node's label for the route. One that is there comes before one that has gone, as after a router is renamed. */
     private Optional<OfferedRoute> own(SharedRoute shared) {
         return labels.stream()
                 .filter(label -> label.isUnderSameRule(shared.route())
                         && (shared.isClaimedBy(self) || label.isOfTheSame(shared.route())))
-                .findFirst();
+                .min(Comparator.comparing(label -> label.gone().isPresent()));
     }
 
     private Stream<Rival> rivals(Kind kind) {

@@ -163,6 +163,14 @@ class RouterPrioritiesNeighboursTest {
     }
 
     @Test
+    void aRenamedRouterIsGuardedWhileItsOldNameIsRemembered() {
+        Ranking ranking = ranking(node1(label("old", WHOLE, 5).gone(NOW), LISTED));
+
+        assertThat(ranking.priorities().guard(ranking.pages())).isPresent();
+        assertThat(ranking.above()).hasValue(11);
+    }
+
+    @Test
     void aGuardLeavesOutTheRouteThatHasItsPriority() {
         Report here = node1(LISTED, label("api", API, 11));
 
