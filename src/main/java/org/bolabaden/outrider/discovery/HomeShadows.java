@@ -73,11 +73,14 @@ record HomeShadows(NodeName self, HostOffers host) {
 
     /**
      * Returns true if an offered route or a catch-all takes the unshared router's requests with no lower priority, or
-     * this node has such a router itself.
+     * this node has such a router itself that no other one outranks. A route that has gone does not count beside a live
+     * one, to which its requests would fall.
      */
     private boolean isCovered(HomeRouter shadow, EdgeScheme scheme) {
+        boolean allGone = host.allRoutes().allMatch(route -> route.gone().isPresent());
         return host.allRoutes()
                         .filter(route -> route.rule().equals(shadow.rule()))
+                        .filter(route -> allGone || route.gone().isEmpty())
                         .anyMatch(route -> route.leg(scheme)
                                 .filter(leg -> leg.priority() >= shadow.priority())
                                 .isPresent())
@@ -85,7 +88,21 @@ record HomeShadows(NodeName self, HostOffers host) {
                         .anyMatch(router -> router.rule().equals(shadow.rule())
                                 && router.schemes().contains(scheme)
                                 && (router.priority() >= shadow.priority()
-                                        || !host.wide().contains(router)));
+                                        || (!host.wide().contains(router) && !isOutranked(router, shadow, scheme))));
+    }
+
+    /** Whether a router with another rule ranks between this node's own router and the other node's, and so may take its requests. */
+    private boolean isOutranked(HomeRouter own, HomeRouter shadow, EdgeScheme scheme) {
+        IntStream offered = host.allRoutes()
+                .filter(route -> !route.rule().equals(own.rule()))
+                .flatMap(route -> route.leg(scheme).stream())
+                .mapToInt(OfferedLeg::priority);
+        IntStream unshared = Stream.concat(host.homeOf(self).stream(), host.wide().stream())
+                .filter(router ->
+                        router.schemes().contains(scheme) && !router.rule().equals(own.rule()))
+                .mapToInt(HomeRouter::priority);
+        return IntStream.concat(offered, unshared)
+                .anyMatch(priority -> priority >= own.priority() && priority < shadow.priority());
     }
 
     private Forwarding.Closed closed(HomeRouter router, EdgeScheme scheme) {

@@ -133,6 +133,21 @@ class HomeShadowsTest {
     }
 
     @Test
+    void aRouteThatHasGoneDoesNotProtectThePathFromALiveOne() {
+        OfferedRoute gone = label("admin", ADMIN, 50).gone(NOW);
+
+        assertThat(refuses(node1(PAGES, gone), node2().keeping(DASHBOARD))).isTrue();
+        assertThat(refuses(node1(gone), node2().keeping(DASHBOARD))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, true", "10, true", "11, false"})
+    void thisNodesOwnRouterForThePathProtectsItOnlyAboveTheOpenOne(int priority, boolean refused) {
+        assertThat(refuses(node1(PAGES).keeping(kept(ADMIN, priority)), node2().keeping(DASHBOARD)))
+                .isEqualTo(refused);
+    }
+
+    @Test
     void aNodeThatKeepsTheSamePathAtTheSameEntryPointServesItItself() {
         assertThat(refuses(node1(PAGES).keeping(kept(ADMIN, 20)), node2().keeping(DASHBOARD)))
                 .isFalse();
