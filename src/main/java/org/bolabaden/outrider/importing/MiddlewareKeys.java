@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.importing;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -115,11 +114,11 @@ final class MiddlewareKeys {
      * as the burst needs.
      */
     private boolean limit(UnreadKeys keys) {
-        long average = keys.take("average").node().asInt();
+        long average = whole(keys.take("average"), 0);
         KeyTree period = keys.take("period");
         long seconds = DurationText.parse(period.text())
-                .map(Duration::toSeconds)
-                .orElse(period.node().asLong(period.exists() ? 0 : 1));
+                .map(time -> time.toNanosPart() == 0 ? time.toSeconds() : 0)
+                .orElse(whole(period, 1));
         long burst = Math.max(1, keys.take("burst").node().asInt());
         if (average > 0 && seconds > 0) {
             long times = Math.ceilDiv(burst, average);
@@ -129,12 +128,20 @@ final class MiddlewareKeys {
                         + burst);
             }
         }
-        return average <= 0 || seconds > 0;
+        return average == 0 || (average > 0 && seconds > 0);
+    }
+
+    /** Returns the key's whole number, or {@code absent} without the key. Any other value gives -1, which closes the service. */
+    private static long whole(KeyTree key, long absent) {
+        if (!key.exists()) {
+            return absent;
+        }
+        return key.text().matches("[0-9]{1,12}") ? Long.parseLong(key.text()) : -1;
     }
 
     /** Converts a limit on the body's size. It is rounded down, so that no larger body gets through. */
     private boolean bound(String name, UnreadKeys keys) {
-        long bytes = keys.take("maxRequestBodyBytes").node().asLong();
+        long bytes = whole(keys.take("maxRequestBodyBytes"), 0);
         keys.harmless("memRequestBodyBytes memResponseBodyBytes");
         keys.dropped("retryExpression").forEach(key -> draft.lacks(key + " of " + name));
         if (bytes >= 1_000) {

@@ -85,6 +85,10 @@ class TraefikMiddlewaresTest {
                 "redirectScheme: {scheme: http}",
                 "redirectScheme: {scheme: https, port: '8443'}",
                 "rateLimit: {average: 5, period: 500ms}",
+                "rateLimit: {average: 5, period: 1900ms}",
+                "rateLimit: {average: 5, period: 1.9}",
+                "rateLimit: {average: 0.5}",
+                "buffering: {maxRequestBodyBytes: 10MB}",
                 "buffering: {maxRequestBodyBytes: 999}",
                 "forwardAuth: {address: 'http://ann:hunter2@10.8.0.9/'}"
             })
