@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Order(0)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AGrownStackOnThreeHosts {
+    private static final String FROM_A_FILE = "\"provider\":\"file\"";
     private static final String[] KEY = {"-H", "X-Api-Key: letmein"};
     private static final int LATE = Order.DEFAULT + 1;
     private static GrownHosts hosts;
@@ -215,6 +216,7 @@ class AGrownStackOnThreeHosts {
     @Test
     @Order(LATE + 2)
     void aToolThatIsKeptToItsNodeIsNeverAnsweredByAnotherNodes() {
+        soonAtEveryNode(node -> assertThat(routersOfLogs(node)).contains(FROM_A_FILE));
         for (DockerHost node : hosts.all()) {
             node.sh(
                     "echo 'services: {logs: {labels: {outrider.enable: \"false\"}}}' >/srv/stack/compose.override.yaml");
@@ -222,6 +224,8 @@ class AGrownStackOnThreeHosts {
         }
         soonAtEveryNode(node -> {
             assertThat(node.api("/api/v1/discovered").path("routes").toString()).doesNotContain("logs");
+            // Traefik takes Outrider's file up to two seconds later.
+            assertThat(routersOfLogs(node)).contains("logs@docker").doesNotContain(FROM_A_FILE);
             assertThat(get(node, "logs.example.org", KEY).container()).isEqualTo("logs on " + hosts.name(node));
         });
 
@@ -232,6 +236,11 @@ class AGrownStackOnThreeHosts {
             assertThat(answer.field("node")).isEmpty();
             return answer.status() >= 400;
         });
+    }
+
+    private static String routersOfLogs(DockerHost node) {
+        return get(node, "proxy.example.org/api/http/routers?search=logs.example.org")
+                .text();
     }
 
     private static GrownAnswer get(DockerHost node, String place, String... options) {
