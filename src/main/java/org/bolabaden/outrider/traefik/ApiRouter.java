@@ -20,9 +20,9 @@ import org.bolabaden.outrider.registry.NodeSettings;
 /**
  * Keeps the {@link ApiRouterFile} beside the rendered file, and adapts it while a running Traefik does not load it. Not thread-safe.
  *
- * <p>Traefik reads no file of a directory if it may not read one of them. So the file is written for its owner and group first, and then
- * for all who may read the rendered file. If that does not help, the entry point may not be among the default ones, and the usual names
- * are tried in turn. The time during which Traefik is absent does not count.
+ * <p>Traefik reads no file of a directory if it may not read one of them, and one that starts then never looks again. So the file is
+ * always as readable as the rendered file; it holds no secret. If Traefik has not loaded it after twice the {@link #PATIENCE}, the entry
+ * point may not be among the default ones, and the usual names are tried in turn. The time during which Traefik is absent does not count.
  */
 final class ApiRouter {
     // The time that Traefik gets to load the router file. It waits for 2 s before it reads a directory that has changed
@@ -30,7 +30,6 @@ final class ApiRouter {
     static final Duration PATIENCE = Duration.ofSeconds(6);
 
     private static final List<String> USUAL_ENTRY_POINTS = List.of("websecure", "https", "web", "http");
-    private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("------rwx");
 
     private final ApiKey key;
     private final Duration patience;
@@ -39,7 +38,7 @@ final class ApiRouter {
     private int attempt;
     private boolean unlogged;
 
-    private record Written(Path file, String text, boolean open) {}
+    private record Written(Path file, String text) {}
 
     ApiRouter(ApiKey key, Duration patience) {
         this.key = key;
@@ -57,11 +56,10 @@ final class ApiRouter {
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList();
-        Written next =
-                new Written(file, ApiRouterFile.text(key, sources, entryPoints, unlogged), attempt > 0 || isOpen(file));
+        Written next = new Written(file, ApiRouterFile.text(key, sources, entryPoints, unlogged));
         if (!last.equals(Optional.of(next)) || !Files.exists(file)) {
             try {
-                write(file, rendered, next.text(), next.open());
+                write(file, rendered, next.text());
             } catch (IOException refused) {
                 throw new IOException(RunningTraefik.ROUTER_NOT_WRITTEN + " in " + file.getParent(), refused);
             }
@@ -105,23 +103,13 @@ final class ApiRouter {
         attempt = attempt > USUAL_ENTRY_POINTS.size() + 1 ? 1 : attempt;
     }
 
-    /** Returns true if Traefik has not had the time yet to load the file in a form that every user can read. */
+    /** Returns true if Traefik has not had the time yet to load the file. */
     boolean isPending() {
         return ignoredSince.isPresent() && attempt < 2;
     }
 
-    /**
-     * Returns true if all users may read the file, which shows that an earlier process found that Traefik needs this.
-     */
-    private static boolean isOpen(Path file) throws IOException {
-        return Files.exists(file) && Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
-    }
-
-    /**
-     * Writes a file with the group and permissions of the rendered file. Other users get no access unless {@code open}
-     * is true.
-     */
-    static void write(Path file, Path rendered, String text, boolean open) throws IOException {
+    /** Writes a file with the group and permissions of the rendered file. */
+    static void write(Path file, Path rendered, String text) throws IOException {
         try (AtomicFile.Pending pending = AtomicFile.prepare(file, text.getBytes(StandardCharsets.UTF_8))) {
             Set<PosixFilePermission> mode = new HashSet<>(PosixFilePermissions.fromString("rw-r--r--"));
             if (Files.exists(rendered)) {
@@ -131,9 +119,6 @@ final class ApiRouter {
                 } catch (FileSystemException notMember) {
                     // Outrider is no member of the rendered file's group, so the new file keeps Outrider's own.
                 }
-            }
-            if (!open) {
-                mode.removeAll(OTHERS);
             }
             Files.setPosixFilePermissions(pending.path(), mode);
             pending.commit();

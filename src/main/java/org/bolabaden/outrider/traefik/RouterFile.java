@@ -13,7 +13,7 @@ record RouterFile(String name) {
         for (Path rendered : ProviderFiles.rendered(templates)) {
             Path file = rendered.resolveSibling(name);
             if (!Files.exists(file) || !Files.readString(file).equals(text)) {
-                ApiRouter.write(file, rendered, text, true);
+                ApiRouter.write(file, rendered, text);
             }
         }
     }

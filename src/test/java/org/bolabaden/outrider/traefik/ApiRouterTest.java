@@ -106,7 +106,7 @@ class ApiRouterTest {
                     .containsOnly("app@file");
             assertThat(read.oldRules()).contains(false);
             assertThat(files(traefik.provided()).http().routers()).containsOnlyKeys("app@file");
-            assertThat(mode(traefik.provided())).isEqualTo("rw-r-----");
+            assertThat(mode(traefik.provided())).isEqualTo("rw-r--r--");
             assertThat(traefik.logged("warn")).noneMatch(line -> line.contains(":api"));
             assertThat(traefik.logged("error")).isEmpty();
         }
@@ -204,7 +204,6 @@ class ApiRouterTest {
                             .hasMessageContaining("api.insecure"));
 
             assertThat(own.isPending()).isFalse();
-            assertThat(mode(traefik.provided())).isEqualTo("rw-r-----");
         }
     }
 
@@ -230,8 +229,7 @@ class ApiRouterTest {
     }
 
     @Test
-    void whileTraefikIsAbsentNoFileIsMadeThatCouldStopItsStartAndAClosedOneStaysClosed(@TempDir Path directory)
-            throws IOException {
+    void whileTraefikIsAbsentNoFileIsMade(@TempDir Path directory) throws IOException {
         own = new OwnWayToApi(Duration.ZERO, Duration.ZERO);
         ApiWays nowhere = ways(FreePorts.next());
 
@@ -241,31 +239,24 @@ class ApiRouterTest {
         }
         assertThat(file).doesNotExist();
 
-        ApiRouter.write(file, directory.resolve("outrider.yaml"), "# of an earlier process", false);
+        ApiRouter.write(file, directory.resolve("outrider.yaml"), "# of an earlier process");
         for (int tries = 0; tries < 10; tries++) {
             assertThatThrownBy(() -> find(directory, nowhere))
                     .matches(failure -> TraefikApi.isSilence((IOException) failure));
         }
-
-        assertThat(mode(directory)).isEqualTo("rw-r-----");
     }
 
-    @Test
-    void aTraefikThatRunsAndDoesNotLoadTheFileGetsItAsReadableAsTheRenderedOne(@TempDir Path elsewhere)
+    @ParameterizedTest
+    @ValueSource(strings = {"rw-r--r--", "rw-r-----"})
+    void theFileIsAsReadableAsTheRenderedOneFromTheFirstWriteOn(String mode, @TempDir Path elsewhere)
             throws IOException {
-        own = new OwnWayToApi(Duration.ZERO, Duration.ZERO);
-        try (TraefikProcess traefik = traefik().start()) {
-            ApiWays ways = ways(traefik.port("websecure"));
-            await().atMost(PATIENCE).untilAsserted(() -> {
-                assertThatThrownBy(() -> find(elsewhere, ways))
-                        .hasMessageContaining("has not loaded outrider-api.yaml");
-                assertThat(mode(elsewhere)).isEqualTo("rw-r--r--");
-            });
+        Path rendered = Files.writeString(elsewhere.resolve("outrider.yaml"), "");
+        Files.setPosixFilePermissions(rendered, PosixFilePermissions.fromString(mode));
 
-            own = new OwnWayToApi();
-            assertThatThrownBy(() -> find(elsewhere, ways)).isInstanceOf(IOException.class);
-            assertThat(mode(elsewhere)).as("after a restart").isEqualTo("rw-r--r--");
-        }
+        new ApiRouter(ApiKey.random(), ApiRouter.PATIENCE)
+                .keep(rendered, NodeSettings.Traefik.DEFAULT, List.of(LOOPBACK));
+
+        assertThat(mode(elsewhere)).isEqualTo(mode);
     }
 
     @Test
