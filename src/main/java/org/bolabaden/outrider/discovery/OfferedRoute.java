@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.bolabaden.outrider.ownership.Claim;
 import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.RouteGuard;
@@ -94,6 +95,17 @@ public record OfferedRoute(
                 .orElse(List.of());
     }
 
+    /** Returns all that may refuse a visitor of the route. */
+    Claim.Guard protection() {
+        boolean byAddress = legs.values().stream().anyMatch(leg -> leg.needs().level() != HopNeeds.Level.NOTHING);
+        return new Claim.Guard(allowed(), guard, byAddress);
+    }
+
+    /** Returns the labels' names for the container, for the user. */
+    String application() {
+        return "router " + router + ", service " + service + ", port " + port;
+    }
+
     /** Returns the provider of the route's router, such as {@code docker}. */
     String provider() {
         return router.substring(router.lastIndexOf('@') + 1);
@@ -118,7 +130,7 @@ public record OfferedRoute(
         return router.equals(other.router)
                 && service.equals(other.service)
                 && port == other.port
-                && allowed().equals(other.allowed());
+                && protection().letsInLike(other.protection());
     }
 
     /** Returns the route with the age and the excuses that it had in an earlier reading. */

@@ -48,15 +48,13 @@ final class RouteClaims {
         Map<EdgeScheme, Integer> priorities = new EnumMap<>(EdgeScheme.class);
         route.legs().forEach((scheme, leg) -> priorities.put(scheme, leg.priority()));
         boolean all = route.whole() || Rule.asWritten(route.rule()).reach(route.host()) == Reach.ALL;
-        boolean judges =
-                route.legs().values().stream().anyMatch(leg -> leg.needs().level() != HopNeeds.Level.NOTHING);
         return new Claim(
                 route.host(),
                 node,
                 Claim.Source.TRAEFIK,
                 new Claim.Requests(route.rule(), all, priorities),
-                "router " + route.router() + ", service " + route.service() + ", port " + route.port(),
-                new Claim.Guard(route.allowed(), route.login() || judges),
+                route.application(),
+                route.protection(),
                 route.copies(),
                 route.since(),
                 route.gone());

@@ -45,16 +45,18 @@ final class RouteEvents {
     private static String contest(SharedRoute route) {
         Map.Entry<NodeName, OfferedRoute> other =
                 route.apart().entrySet().iterator().next();
+        boolean copies = other.getValue().application().equals(route.route().application());
         return other.getKey() + " has another application there (" + describe(other.getValue()) + ") than "
                 + nodes(route.nodes()) + " (" + describe(route.route())
-                + "), and serves it to its own visitors alone: give one of them another host name, or say in"
-                + " services.yaml whose it is: http: {" + route.route().host() + ": {nodes: ["
+                + "), and serves it to its own visitors alone: "
+                + (copies ? "give both the same login and address list, " : "")
+                + "give one of them another host name, or say in services.yaml whose it is: http: {"
+                + route.route().host() + ": {nodes: ["
                 + nodes(route.nodes()) + "]}}";
     }
 
     private static String describe(OfferedRoute route) {
-        return "router " + route.router() + ", service " + route.service() + ", port " + route.port()
-                + (route.allowed().isEmpty() ? "" : ", for " + String.join(", ", route.allowed()));
+        return route.application() + route.protection().description();
     }
 
     private static String nodes(List<NodeName> nodes) {

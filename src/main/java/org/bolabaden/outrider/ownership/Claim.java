@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.RouteGuard;
 
 /**
  * A node's statement that one of its containers serves a host.
@@ -49,10 +50,22 @@ public record Claim(
      * The protection of a claim's requests.
      *
      * @param allowed the address ranges that it lets in; empty for all
-     * @param other whether it has a login, or anything else that may refuse a visitor
+     * @param middleware its login, or a middleware that may be one
+     * @param byAddress whether its answer may depend on the visitor's address
      */
-    public record Guard(List<String> allowed, boolean other) {
-        public static final Guard NONE = new Guard(List.of(), false);
+    public record Guard(List<String> allowed, RouteGuard middleware, boolean byAddress) {
+        public static final Guard NONE = new Guard(List.of(), RouteGuard.NONE, false);
+
+        /** Describes the guard for the user, as a suffix: {@code , with a login, for 10.0.0.0/8}. */
+        public String description() {
+            return (middleware == RouteGuard.LOGIN ? ", with a login" : "")
+                    + (allowed.isEmpty() ? "" : ", for " + String.join(", ", allowed));
+        }
+
+        /** Returns false if one guard certainly lets in visitors that the other refuses. */
+        public boolean letsInLike(Guard other) {
+            return allowed.equals(other.allowed) && !middleware.contradicts(other.middleware);
+        }
     }
 
     /** The claim of a container with the label {@code outrider.http}. */
@@ -75,7 +88,7 @@ public record Claim(
      * different names.
      */
     boolean isTwinOf(Claim other) {
-        boolean inTurn = copies == Copies.ONE_AT_A_TIME && other.copies == copies && guard.equals(other.guard);
+        boolean inTurn = copies == Copies.ONE_AT_A_TIME && other.copies == copies && isGuarded() == other.isGuarded();
         return hasRuleOf(other) && letsInLike(other) && (application.equals(other.application) || inTurn);
     }
 
@@ -84,7 +97,7 @@ public record Claim(
     }
 
     boolean letsInLike(Claim other) {
-        return guard.allowed().equals(other.guard.allowed());
+        return guard.letsInLike(other.guard);
     }
 
     /** Returns true if both claims want the same requests. Labels of different kinds never share a host. */
@@ -115,7 +128,6 @@ public record Claim(
 
     /** Describes the claim for the user: {@code node1 (router shop@docker, service shop, port 80)}. */
     public String description() {
-        return node + " (" + application
-                + (guard.allowed().isEmpty() ? "" : ", for " + String.join(", ", guard.allowed())) + ")";
+        return node + " (" + application + guard.description() + ")";
     }
 }

@@ -76,7 +76,7 @@ final class HostContest {
     }
 
     /**
-     * Twins serve together, and so do all listed nodes that let in the same addresses. Different applications under one rule are no
+     * Twins serve together, and so do all listed nodes that let in the same visitors. Different applications under one rule are no
      * contest where their priorities differ: as on one host, the higher one gets the requests.
      */
     private void enter(Claim claim, List<List<Claim>> groups) {

@@ -13,5 +13,13 @@ public enum RouteGuard implements Worded {
      */
     OTHER,
     /** The route has a login: {@code basicAuth}, {@code digestAuth} or {@code forwardAuth}. */
-    LOGIN
+    LOGIN;
+
+    /**
+     * Returns true if one route certainly has a login and the other certainly has none. Outrider cannot tell whether
+     * two logins, or a login and a plugin, let in the same visitors.
+     */
+    public boolean contradicts(RouteGuard other) {
+        return (this == LOGIN && other == NONE) || (this == NONE && other == LOGIN);
+    }
 }

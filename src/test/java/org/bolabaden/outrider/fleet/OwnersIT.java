@@ -52,7 +52,7 @@ class OwnersIT {
                                 .formatted(fleet.pki().authority(), docker.socket()));
         ledger = cedar.serveContainers(LEDGER);
         run(cedar, "ledger", "ledger", copies("one-at-a-time"), Sites.serviceAt(LEDGER));
-        Stream.of("shop", "vault").forEach(site -> run(cedar, site, site, LOGIN, cedar.service(site)));
+        Stream.of("shop", "vault", "mail").forEach(site -> run(cedar, site, site, LOGIN, cedar.service(site)));
         Stream.of("git", "bound", "wiki", "blog").forEach(site -> run(cedar, site, site, OPEN, cedar.service(site)));
         fleet.start();
         List.of(alder, birch).forEach(node -> Reports.awaitVisitorsAddress(fleet, node, Sites.url("git")));
@@ -128,6 +128,23 @@ class OwnersIT {
         cedar.serveContainers(LEDGER);
         awaitAnswers("cedar", "ledger", alder, birch, cedar);
         assertThat(told(alder, "route_pooled", "ledger.example.org")).isZero();
+    }
+
+    @Test
+    void aCopyThatLacksTheLoginGetsNoVisitorOfAnotherNodeUntilItHasOne() {
+        run(birch, "mail", "mail", OPEN, birch.service("mail"));
+        eventually(
+                () -> assertThat(alder.outrider().get("/api/v1/status").body()).contains("mail.example.org: {nodes"));
+        Sites.awaitHeard(fleet, birch, cedar);
+
+        assertThat(answers("mail", alder, cedar)).containsOnly("401");
+        assertThat(alder.outrider().log()).contains("with a login", "give both the same login");
+
+        run(birch, "mail", "mail", LOGIN, birch.service("mail"));
+
+        eventually(() ->
+                assertThat(told(alder, "route_settled", "mail.example.org")).isOne());
+        awaitAnswers("401", "mail", alder, birch, cedar);
     }
 
     @Test

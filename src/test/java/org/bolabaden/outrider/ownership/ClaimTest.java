@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.RouteGuard;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +23,7 @@ class ClaimTest {
     private static final Claim OWNER = of(ALDER, "shop", 5).build();
 
     private static Claims listing(Claims claim, String... ranges) {
-        return claim.guard(new Claim.Guard(List.of(ranges), false));
+        return claim.guard(new Claim.Guard(List.of(ranges), RouteGuard.NONE, true));
     }
 
     /** Another application with the owner's rule. */
@@ -84,6 +85,26 @@ class ClaimTest {
         assertThat(of(BIRCH, "shop", 9).build().isTwinOf(office)).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "LOGIN, NONE, false",
+        "LOGIN, LOGIN, true",
+        "LOGIN, OTHER, true",
+        "OTHER, NONE, true",
+        "NONE, NONE, true"
+    })
+    void aCopyWithALoginIsNoTwinOfOneThatCertainlyHasNone(RouteGuard one, RouteGuard other, boolean twins) {
+        Claim first = of(ALDER, "shop", 5)
+                .guard(new Claim.Guard(List.of(), one, false))
+                .build();
+        Claim second = of(BIRCH, "shop", 9)
+                .guard(new Claim.Guard(List.of(), other, false))
+                .build();
+
+        assertThat(first.isTwinOf(second)).isEqualTo(twins);
+        assertThat(second.isTwinOf(first)).isEqualTo(twins);
+    }
+
     @Test
     void claimsOfOneContainerAreOrderedByTheirRulesSoThatAllNodesAgree() {
         Claim admin = of(ALDER, "shop", 5).path("/admin").build();
@@ -93,7 +114,8 @@ class ClaimTest {
     }
 
     @Test
-    void theDescriptionNamesTheNodeTheApplicationAndItsAddressList() {
+    void theDescriptionNamesTheNodeTheApplicationAndItsGuard() {
+        assertThat(of(ALDER, "shop", 5).login().build().description()).isEqualTo("alder (shop, with a login)");
         assertThat(OWNER.description()).isEqualTo("alder (shop)");
         assertThat(listing(of(ALDER, "shop", 5), "192.0.2.0/24", "10.8.0.0/24")
                         .build()

@@ -14,6 +14,7 @@ import org.bolabaden.outrider.registry.Forwarding;
 import org.bolabaden.outrider.registry.Node;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.registry.RouteGuard;
 import org.bolabaden.outrider.registry.ServedHost;
 
 /** Builds a claim with good defaults: an open container for all of shop.example.org, by Traefik's labels. */
@@ -83,7 +84,7 @@ public final class Claims {
     }
 
     Claims login() {
-        return guard(new Claim.Guard(List.of(), true));
+        return guard(new Claim.Guard(List.of(), RouteGuard.LOGIN, false));
     }
 
     Claims copies(Copies other) {

@@ -16,6 +16,7 @@ import net.jqwik.api.Property;
 import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.registry.RouteGuard;
 
 /** What holds for any claims, of few applications, paths and times so that they meet. */
 class NameOwnersPropertiesTest {
@@ -43,8 +44,8 @@ class NameOwnersPropertiesTest {
                 .path(path)
                 .guard(List.of(
                                 Claim.Guard.NONE,
-                                new Claim.Guard(List.of(), true),
-                                new Claim.Guard(List.of("10.0.0.0/8"), false))
+                                new Claim.Guard(List.of(), RouteGuard.LOGIN, false),
+                                new Claim.Guard(List.of("10.0.0.0/8"), RouteGuard.NONE, true))
                         .get(application))
                 .copies(Copies.values()[random.nextInt(3)]);
         return (random.nextInt(6) == 0 ? claim.gone(LAST_MINUTE) : claim).build();

@@ -48,6 +48,19 @@ class NameOwnersTest {
     }
 
     @Test
+    void aCopyWithoutTheLoginJoinsNoPoolEvenOnAListedNodeOrAfterTheOwnersDeath() {
+        Claim guarded = of(ALDER, "shop", 1).login().build();
+        Claim open = of(BIRCH, "shop", 2).build();
+        assertThat(serving(guarded, open)).containsExactly(guarded);
+
+        alderDiesAt(5);
+        assertThat(serving(guarded, open)).containsExactly(guarded);
+
+        files = Claims.registry(ALDER, BIRCH);
+        assertThat(serving(guarded, open)).containsExactly(guarded);
+    }
+
+    @Test
     void routersForDifferentPathsOfAHostServeFromDifferentNodes() {
         Claim whole = of(ALDER, "mesh", 1).build();
         Claim path = of(BIRCH, "ui", 2).path("/ui").build();
