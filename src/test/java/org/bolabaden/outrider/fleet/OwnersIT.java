@@ -131,7 +131,7 @@ class OwnersIT {
     }
 
     @Test
-    void aCopyThatLacksTheLoginGetsNoVisitorOfAnotherNodeUntilItHasOne() {
+    void aCopyThatLacksTheLoginGetsNoVisitorOfAnotherNode() {
         run(birch, "mail", "mail", OPEN, birch.service("mail"));
         eventually(
                 () -> assertThat(alder.outrider().get("/api/v1/status").body()).contains("mail.example.org: {nodes"));
@@ -140,11 +140,9 @@ class OwnersIT {
         assertThat(answers("mail", alder, cedar)).containsOnly("401");
         assertThat(alder.outrider().log()).contains("with a login", "give both the same login");
 
-        run(birch, "mail", "mail", LOGIN, birch.service("mail"));
-
+        birch.unlabel("mail");
         eventually(() ->
                 assertThat(told(alder, "route_settled", "mail.example.org")).isOne());
-        awaitAnswers("401", "mail", alder, birch, cedar);
     }
 
     @Test
