@@ -72,8 +72,9 @@ final class Connection implements AutoCloseable {
         SSLSocket socket = (SSLSocket) tls.createSocket(plain, visit.host(), visit.port(), true);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setServerNames(List.of(new SNIHostName(visit.host())));
-        // With two groups the JDK computes two keys for each handshake.
-        parameters.setNamedGroups(new String[] {"secp256r1"});
+        // With two groups the JDK computes two keys for each handshake. Without its C2 compiler, P-256 costs nine times
+        // this one.
+        parameters.setNamedGroups(new String[] {"x25519"});
         socket.setSSLParameters(parameters);
         socket.startHandshake();
         return socket;
