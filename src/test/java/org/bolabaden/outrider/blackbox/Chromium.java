@@ -14,7 +14,11 @@ import java.util.Map;
 
 /** The machine's own Chromium without a window, driven by Playwright. */
 final class Chromium implements AutoCloseable {
-    private static final Path PROGRAM = Path.of("/usr/bin/chromium");
+    /** The same engine as the whole browser, which also draws a toolbar for each window that no test looks at. */
+    private static final Path HEADLESS_SHELL = Path.of("/usr/bin/chromium-headless-shell");
+
+    private static final Path PROGRAM =
+            Files.isExecutable(HEADLESS_SHELL) ? HEADLESS_SHELL : Path.of("/usr/bin/chromium");
 
     static final int DESK = 1280;
     static final int PHONE = 390;

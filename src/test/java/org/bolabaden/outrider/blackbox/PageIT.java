@@ -65,7 +65,7 @@ class PageIT {
 
     @BeforeAll
     static void twoSidecarsAndABrowser() throws IOException {
-        assumeTrue(Chromium.installed(), "no chromium on this machine: install Debian's package");
+        assumeTrue(Chromium.installed(), "no Chromium on this machine: install chromium-headless-shell");
         one = new Nginx("one", directory).start();
         two = new Nginx("two", directory, "127.0.0.2", Sidecar.freePort()).start();
         victim = new Nginx("victim", directory, "127.0.0.2", Sidecar.freePort()).start();

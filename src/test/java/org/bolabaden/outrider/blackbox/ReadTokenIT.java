@@ -193,7 +193,7 @@ class ReadTokenIT {
 
     @Test
     void thePageWorksWithALoginAndSaysWhenThereIsNone() throws Exception {
-        assumeTrue(Chromium.installed(), "no chromium on this machine: install Debian's package");
+        assumeTrue(Chromium.installed(), "no Chromium on this machine: install chromium-headless-shell");
         try (Chromium chromium = new Chromium()) {
             String url = "http://127.0.0.1:" + sidecar.port() + "/";
             Chromium.Window window = chromium.open(url, ColorScheme.LIGHT, Chromium.DESK, READS);

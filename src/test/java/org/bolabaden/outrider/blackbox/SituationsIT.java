@@ -43,7 +43,7 @@ class SituationsIT {
 
     @BeforeAll
     static void aBrowser() {
-        assumeTrue(Chromium.installed(), "no chromium on this machine: install Debian's package");
+        assumeTrue(Chromium.installed(), "no Chromium on this machine: install chromium-headless-shell");
         chromium = new Chromium();
     }
 
