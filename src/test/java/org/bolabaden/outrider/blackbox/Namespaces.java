@@ -3,10 +3,11 @@ package org.bolabaden.outrider.blackbox;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -22,6 +23,7 @@ public final class Namespaces implements AutoCloseable {
     private final String prefix = "or" + ProcessHandle.current().pid() + "x" + COUNT.getAndIncrement();
     private final List<String> names = new ArrayList<>();
     private final List<Process> processes = new ArrayList<>();
+    private final Map<String, NamespaceClient> clients = new ConcurrentHashMap<>();
 
     public Namespaces() {
         assumeTrue(
@@ -180,34 +182,16 @@ public final class Namespaces implements AutoCloseable {
 
     /** What is answered on that host itself. */
     public Sidecar.Answer get(String host, String url, String accept) {
-        return curl(host, "-H", "Accept: " + accept, url);
+        return clientOn(host).ask("GET", url, accept, "");
     }
 
     /** The same for a request that changes something. */
     public Sidecar.Answer send(String host, String method, String url, String body) {
-        return curl(host, "-X", method, "-d", body, url);
+        return clientOn(host).ask(method, url, "*/*", body);
     }
 
-    private Sidecar.Answer curl(String host, String... arguments) {
-        List<String> command =
-                new ArrayList<>(List.of("curl", "-sS", "-m", "10", "-w", "\n%{http_code} %{content_type}"));
-        command.addAll(List.of(arguments));
-        try {
-            Process curl = new ProcessBuilder(on(host, command))
-                    .redirectErrorStream(true)
-                    .start();
-            String output = new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (curl.waitFor() != 0) {
-                throw new AssertionError(output.strip());
-            }
-            int end = output.lastIndexOf('\n');
-            String[] last = output.substring(end + 1).split(" ", 2);
-            return new Sidecar.Answer(Integer.parseInt(last[0]), last[1], output.substring(0, end));
-        } catch (IOException failed) {
-            throw new AssertionError(failed);
-        } catch (InterruptedException stopped) {
-            throw new AssertionError(stopped);
-        }
+    private NamespaceClient clientOn(String host) {
+        return clients.computeIfAbsent(host, _ -> new NamespaceClient(file(host)));
     }
 
     private static void require(String... ip) {
@@ -246,6 +230,7 @@ public final class Namespaces implements AutoCloseable {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }
+        clients.values().forEach(NamespaceClient::close);
         // A namespace takes its ends of the links along, and those their other ends.
         names.reversed().forEach(name -> run("ip", "netns", "del", name));
     }

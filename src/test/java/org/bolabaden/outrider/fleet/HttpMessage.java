@@ -38,7 +38,7 @@ public record HttpMessage(String firstLine, Map<String, String> headers, String 
         return firstLine.split(" ", 3)[1];
     }
 
-    void writeTo(OutputStream out) throws IOException {
+    public void writeTo(OutputStream out) throws IOException {
         StringBuilder text = new StringBuilder(firstLine).append("\r\n");
         headers.forEach((name, value) -> text.append(name + ": " + value + "\r\n"));
         if (!body.isEmpty() || !firstLine.startsWith("GET ")) {
@@ -49,7 +49,7 @@ public record HttpMessage(String firstLine, Map<String, String> headers, String 
     }
 
     /** Reads one message. With {@code headOnly} it has no body, whatever its headers say. */
-    static HttpMessage readFrom(InputStream in, boolean headOnly) throws IOException {
+    public static HttpMessage readFrom(InputStream in, boolean headOnly) throws IOException {
         String first = line(in);
         Map<String, String> headers = new TreeMap<>();
         for (String line = line(in); !line.isEmpty(); line = line(in)) {

@@ -22,7 +22,7 @@ import java.util.concurrent.Executors;
  * Opens sockets of this process in another network namespace. A socket stays in the namespace of the thread that opened it, so one
  * thread enters the namespace and does nothing else; any thread may then use the socket.
  */
-final class NamespaceSockets implements AutoCloseable {
+public final class NamespaceSockets implements AutoCloseable {
     private static final int CLONE_NEWNET = 0x40000000;
     private static final int READ_ONLY_CLOSE_ON_EXEC = 0x80000;
 
@@ -32,11 +32,11 @@ final class NamespaceSockets implements AutoCloseable {
     /** In the namespace of the test itself. */
     NamespaceSockets() {}
 
-    NamespaceSockets(Path namespace) throws IOException {
+    public NamespaceSockets(Path namespace) throws IOException {
         inside(() -> enter(namespace));
     }
 
-    SocketChannel client() throws IOException {
+    public SocketChannel client() throws IOException {
         return inside(() -> SocketChannel.open(StandardProtocolFamily.INET));
     }
 

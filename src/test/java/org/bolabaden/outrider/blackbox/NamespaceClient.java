@@ -1,0 +1,47 @@
+package org.bolabaden.outrider.blackbox;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Map;
+import org.bolabaden.outrider.fleet.HttpMessage;
+import org.bolabaden.outrider.fleet.NamespaceSockets;
+
+/** Asks by plain HTTP from within a network namespace. It starts no program, since a test that waits asks many times a second. */
+final class NamespaceClient implements AutoCloseable {
+    private static final int PATIENCE_MILLIS = 10_000;
+
+    private final NamespaceSockets sockets;
+
+    NamespaceClient(Path namespace) {
+        try {
+            sockets = new NamespaceSockets(namespace);
+        } catch (IOException failed) {
+            throw new AssertionError(failed);
+        }
+    }
+
+    Sidecar.Answer ask(String method, String url, String accept, String body) {
+        URI uri = URI.create(url);
+        String target = uri.getRawPath() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
+        Map<String, String> headers = Map.of("Host", uri.getRawAuthority(), "Accept", accept, "Connection", "close");
+        try (Socket socket = sockets.client().socket()) {
+            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()), PATIENCE_MILLIS);
+            new HttpMessage(method + " " + target + " HTTP/1.1", headers, body).writeTo(socket.getOutputStream());
+            HttpMessage answer = HttpMessage.readFrom(new BufferedInputStream(socket.getInputStream()), false);
+            int status = Integer.parseInt(answer.firstLine().split(" ", 3)[1]);
+            return new Sidecar.Answer(status, answer.header("Content-Type"), answer.body());
+        } catch (IOException failed) {
+            throw new AssertionError(method + " " + url + ": " + failed, failed);
+        }
+    }
+
+    @Override
+    public void close() {
+        sockets.close();
+    }
+}
