@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.core.ConditionFactory;
 import org.bolabaden.outrider.probe.TestingHttpServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,30 +63,34 @@ class LargeRegistryIT {
                 .count();
     }
 
-    private boolean isLive() {
+    private String stateOfTheFile() {
         return sidecar.get("/api/v1/page?service=none")
                 .json()
                 .at("/outputs/0/state")
-                .asText()
-                .equals("live");
+                .asText();
+    }
+
+    /** Each question costs as much as the registry is large, and takes that time from the work that is awaited. */
+    private static ConditionFactory awaitAskingRarely() {
+        return await().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(1));
     }
 
     @Test
     void aChangeIsTakenAndARestartLosesNoServer() throws IOException {
         sidecar.services(services(SERVICES)).start();
-        await().atMost(Sidecar.PATIENCE).until(this::isLive);
+        awaitAskingRarely().until(this::stateOfTheFile, "live"::equals);
         long ofEach = serversInTheFile() / SERVICES;
         assertThat(ofEach).isGreaterThanOrEqualTo(BACKENDS);
 
         sidecar.services(services(SERVICES + 1));
         long all = ofEach * (SERVICES + 1);
-        await().atMost(Sidecar.PATIENCE).until(() -> serversInTheFile() == all);
+        awaitAskingRarely().until(this::serversInTheFile, servers -> servers == all);
 
         assertThat(sidecar.stop()).isZero();
         sidecar.start();
         AtomicLong fewest = new AtomicLong(all);
-        await().atMost(Sidecar.PATIENCE).pollInterval(Duration.ofMillis(200)).until(() -> {
-            boolean live = isLive();
+        awaitAskingRarely().pollInterval(Duration.ofMillis(200)).until(() -> {
+            boolean live = stateOfTheFile().equals("live");
             fewest.accumulateAndGet(serversInTheFile(), Math::min);
             return live;
         });
