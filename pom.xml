@@ -419,6 +419,8 @@
           <!-- They wait for what other processes compute. -->
           <argLine>@{argLine} -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED ${keytool.here}</argLine>
           <forkCount>${outrider.test.processes}</forkCount>
+          <!-- Each machine runs the same classes together. The last ones, those of the oracle, keep all processors busy. -->
+          <runOrder>alphabetical</runOrder>
           <reportsDirectory>${project.build.directory}/${outrider.test.run}-reports</reportsDirectory>
           <summaryFile>${project.build.directory}/${outrider.test.run}-reports/failsafe-summary.xml</summaryFile>
           <tempDir>${outrider.test.run}-forks</tempDir>
