@@ -241,6 +241,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- BenchmarksTest compiles bench/java. -->
+      <groupId>org.openjdk.jmh</groupId>
+      <artifactId>jmh-core</artifactId>
+      <version>${jmh.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
       <version>${jqwik.version}</version>
@@ -636,15 +643,9 @@
       </build>
     </profile>
     <profile>
-      <!-- The class path of the micro-benchmarks in bench/java. -->
+      <!-- What makes programs of the micro-benchmarks in bench/java. -->
       <id>jmh</id>
       <dependencies>
-        <dependency>
-          <groupId>org.openjdk.jmh</groupId>
-          <artifactId>jmh-core</artifactId>
-          <version>${jmh.version}</version>
-          <scope>test</scope>
-        </dependency>
         <dependency>
           <groupId>org.openjdk.jmh</groupId>
           <artifactId>jmh-generator-annprocess</artifactId>

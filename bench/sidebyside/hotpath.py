@@ -24,7 +24,7 @@ STEPS = {
 
 def measure(scratch: str, say) -> str:
     say("hot path, JMH")
-    path = os.pathsep.join([os.path.join(ROOT, "target", "classes"), CLASSES, class_path(scratch)])
+    path = class_path(scratch)
     compile_to(path, ["-processor", "org.openjdk.jmh.generators.BenchmarkProcessor"], "HotPath")
     result = os.path.join(scratch, "jmh.json")
     run([java("java"), "-cp", path, MAIN, "HotPath", "-prof", "gc", "-rf", "json", "-rff", result])
@@ -47,12 +47,13 @@ def _allocated(one: dict) -> float:
 
 
 def class_path(scratch: str) -> str:
-    """Of the dependencies, JMH among them; compiles the program on the way."""
+    """Of the benchmarks, the program, its tests' fixtures and JMH; compiles the program and the tests on the way."""
     file = os.path.join(scratch, "class-path")
-    mvn = [os.path.join(ROOT, "mvnw"), "-q", "-B", "-Pjmh", "compile", "dependency:build-classpath"]
+    mvn = [os.path.join(ROOT, "mvnw"), "-q", "-B", "-Pjmh", "test-compile", "dependency:build-classpath"]
     run([*mvn, f"-Dmdep.outputFile={file}", "-Dmdep.includeScope=test"])
     with open(file) as written:
-        return written.read().strip()
+        built = [os.path.join(ROOT, "target", name) for name in ("classes", "test-classes")]
+        return os.pathsep.join([*built, CLASSES, written.read().strip()])
 
 
 def compile_to(path: str, options: list[str], *names: str, package: str = "probe") -> None:

@@ -1,6 +1,5 @@
 """Fleets from 3 to 1,000 nodes, simulated: what everybody asking everybody costs, and what a store with observers does."""
 
-import os
 
 from . import figures, hotpath
 
@@ -18,7 +17,7 @@ HOW = (
 
 def measure(scratch: str, trials: int, say) -> str:
     say("larger fleets, simulated")
-    path = os.pathsep.join([os.path.join(hotpath.ROOT, "target", "classes"), hotpath.CLASSES, hotpath.class_path(scratch)])
+    path = hotpath.class_path(scratch)
     hotpath.compile_to(path, ["-proc:none"], "FleetSimulation", package="peers")
     rows = []
     for size in SIZES:

@@ -85,7 +85,8 @@ public class HotPath {
     }
 
     private static Prober.Source source(Optional<String> body) {
-        return new HttpProber.Source((Check.Http) backend(body).check(), "http", "site.example.org", "outrider/bench");
+        Check.Http check = (Check.Http) backend(body).check();
+        return HttpProber.Source.of(check.request(), check.expect(), "http", "site.example.org", "outrider/bench");
     }
 
     @Setup(Level.Trial)
