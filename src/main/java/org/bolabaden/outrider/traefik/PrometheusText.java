@@ -14,8 +14,11 @@ import java.util.regex.Pattern;
 /** Reads Prometheus' text format 0.0.4, as far as counters need it. Pure. */
 final class PrometheusText {
     // A timestamp after the sample's value is ignored.
-    private static final Pattern SAMPLE = Pattern.compile("([^{ ]+)(?:\\{(.*)})?\\s*(\\S+).*");
-    private static final Pattern LABEL = Pattern.compile("([^\\s,=\"]+)\\s*=\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\"");
+    private static final Pattern SAMPLE = Pattern.compile("([^{\\s]++)(?:\\{(.*)})?\\s*+(\\S++).*", Pattern.DOTALL);
+    // A label's name is tried at its first character alone; else a long word without a value would cost the square of
+    // its length.
+    private static final Pattern LABEL =
+            Pattern.compile("(?<![^\\s,=\"])([^\\s,=\"]++)\\s*+=\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\"");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(.)");
 
     private PrometheusText() {}
