@@ -2,6 +2,7 @@ package org.bolabaden.outrider.fuzz;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ public final class Checks {
     private static final int ONE_IN = 20;
     // Certificates, which HAProxy wants to see.
     private static final Pattern NEEDS_FILES = Pattern.compile(" ca-file [^@]| crt ");
+    // Outrider puts it beside a file that has forward_auth.
+    private static final Path AUTH_SCRIPT = Path.of("src/main/resources/templates/outrider-auth.lua");
 
     private final Path directory;
     private final Commands commands = new Commands();
@@ -58,6 +61,7 @@ public final class Checks {
     private void ask(String tcp, String http) throws Exception {
         Path tcpFile = Files.writeString(directory.resolve("tcp.cfg"), tcp);
         Path httpFile = Files.writeString(directory.resolve("http.cfg"), http);
+        Files.copy(AUTH_SCRIPT, directory.resolve(AUTH_SCRIPT.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         Commands.Result result = commands.run(
                 List.of("haproxy", "-c", "-f", tcpFile.toString(), "-f", httpFile.toString()),
                 Map.of("PATH", System.getenv("PATH") + ":/usr/sbin"),
