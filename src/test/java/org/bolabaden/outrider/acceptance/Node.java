@@ -216,6 +216,7 @@ final class Node implements Door {
                           caServer: "https://%1$s:14000/dir"
                           storage: "%2$s/acme.json"
                           certificatesDuration: 1
+                          keyType: EC256
                           dnsChallenge: {provider: rfc2136, resolvers: ["%1$s:53"], propagation: {disableChecks: true}}
                     global: {checkNewVersion: false, sendAnonymousUsage: false}
                     log: {level: INFO}
