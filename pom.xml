@@ -33,6 +33,7 @@
     <archunit.version>1.4.2</archunit.version>
     <playwright.version>1.56.0</playwright.version>
     <axe.version>4.10.2</axe.version>
+    <native-crypto.version>2.5.0</native-crypto.version>
     <json-schema-validator.version>3.0.4</json-schema-validator.version>
     <compiler-plugin.version>3.15.0</compiler-plugin.version>
     <surefire.version>3.5.4</surefire.version>
@@ -58,6 +59,7 @@
     <outrider.artefact>jvm</outrider.artefact>
     <!-- The machine that builds, as Debian calls it. -->
     <deb.architecture>amd64</deb.architecture>
+    <native-crypto.platform>linux-x86_64</native-crypto.platform>
   </properties>
 
   <dependencyManagement>
@@ -274,6 +276,14 @@
       <groupId>io.opentelemetry.proto</groupId>
       <artifactId>opentelemetry-proto</artifactId>
       <version>${opentelemetry-proto.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Makes the TLS handshakes of the black-box tests' visitors cheap. -->
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <version>${native-crypto.version}</version>
+      <classifier>${native-crypto.platform}</classifier>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -538,6 +548,7 @@
       </activation>
       <properties>
         <deb.architecture>arm64</deb.architecture>
+        <native-crypto.platform>linux-aarch_64</native-crypto.platform>
       </properties>
     </profile>
     <profile>

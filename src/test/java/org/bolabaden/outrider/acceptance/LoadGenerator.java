@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.acceptance;
 
+import com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,6 +67,7 @@ final class LoadGenerator {
      * @param arguments the name server, the file with the root that is trusted, and the {@link Visits}
      */
     public static void main(String... arguments) throws Exception {
+        AmazonCorrettoCryptoProvider.install();
         Visits visits = Visits.of(List.of(arguments).subList(2, arguments.length));
         LoadGenerator all = new LoadGenerator(arguments[0], visits, trusting(arguments[1]), System.out);
         all.lookUp();
@@ -222,6 +224,8 @@ final class LoadGenerator {
         SSLSocket secured = (SSLSocket) tls.createSocket(connected, host, 443, true);
         var parameters = secured.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        // With its default groups the JDK computes two keys for each handshake.
+        parameters.setNamedGroups(new String[] {"x25519"});
         secured.setSSLParameters(parameters);
         secured.startHandshake();
         return secured;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Namespaces;
+import org.bolabaden.outrider.blackbox.NativeCrypto;
 
 /** The visitors at work, and what they have seen so far. */
 public final class Traffic {
@@ -25,8 +26,9 @@ public final class Traffic {
                 "-XX:+UseSerialGC",
                 "-Xmx128m",
                 "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED",
                 "-cp",
-                System.getProperty("outrider.build.classes", "target/test-classes"),
+                System.getProperty("outrider.build.classes", "target/test-classes") + ":" + NativeCrypto.jar(),
                 LoadGenerator.class.getName(),
                 PublicDns.ADDRESS,
                 root.toString()));
