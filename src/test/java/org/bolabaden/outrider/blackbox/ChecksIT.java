@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.blackbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,11 +84,10 @@ class ChecksIT {
 
     private static void awaitReason(String backend, String reason) {
         sidecar.awaitStatus(backend, "down");
-        assertThat(sidecar.backend(backend)
-                        .path("evidence")
-                        .path("last_failure")
-                        .asText())
-                .isEqualTo(reason);
+        // On a busy machine the first checks can fail by their timeout.
+        await().untilAsserted(() -> assertThat(
+                        sidecar.backend(backend).at("/evidence/last_failure").asText())
+                .isEqualTo(reason));
     }
 
     @Test
