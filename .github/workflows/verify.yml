@@ -32,10 +32,6 @@ jobs:
         with:
           distribution: mandrel
           java-version: "25"
-      - uses: actions/setup-go@v7  # builds Pebble
-        with:
-          go-version: stable
-          cache: false
       - run: ./verify
         env:
           HOME: /root  # the scripts fill the cache below HOME, and Java looks below root's own directory
