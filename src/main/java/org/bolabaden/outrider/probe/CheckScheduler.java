@@ -149,7 +149,8 @@ final class CheckScheduler {
     private void ended(CommandCheck execution, Commands.Result result) {
         ScheduledCheck target = execution.target;
         processes.release(target);
-        if (target.underWay != execution) {
+        // A command that Outrider's own stop has ended says nothing about its backend.
+        if (target.underWay != execution || result instanceof Commands.Result.Stopped) {
             return;
         }
         deadlines.remove(execution);
