@@ -55,9 +55,13 @@ class TerminalIT {
         others.close();
     }
 
+    /** Waits for the first check of every backend, because until then its site counts as down. */
     private void run() {
         sidecar.start();
-        sidecar.awaitStatus(backend.endpoint(), "up");
+        await().atMost(Sidecar.PATIENCE)
+                .untilAsserted(
+                        () -> assertThat(Artefact.runIn(directory, "status").out())
+                                .contains("its first check failed", "31 services are well"));
     }
 
     /** A command on a pseudo terminal of 14 lines of 70 columns. */
@@ -119,8 +123,6 @@ class TerminalIT {
     @Test
     void statusFitsTheWindowAndEvenItsLongFormFitsTheWidth() throws Exception {
         run();
-        await().atMost(Sidecar.PATIENCE)
-                .until(() -> Artefact.runIn(directory, "status").out().contains("zz-gone.example.org is down"));
         try (OnTerminal brief = new OnTerminal("NO_COLOR=1", "status");
                 OnTerminal all = new OnTerminal("NO_COLOR=1", "status", "--all")) {
             assertThat(brief.allLines())
