@@ -72,9 +72,11 @@ public final class HttpCaller {
      */
     public Future<Answer> send(RequestOptions request, String body, HttpClientOptions tls) {
         int millis = (int) deadline.toMillis();
+        // The connection's own limits end later, so that a silent server always fails by the deadline.
+        int later = (int) deadline.plus(MARGIN).toMillis();
         HttpClient client = vertx.createHttpClient(tls.setKeepAlive(false)
-                .setConnectTimeout(millis)
-                .setIdleTimeout(millis)
+                .setConnectTimeout(later)
+                .setIdleTimeout(later)
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS));
         Promise<Answer> outcome = Promise.promise();
         // The whole call runs on one event loop. From another thread, the response could end before its handler is set.
