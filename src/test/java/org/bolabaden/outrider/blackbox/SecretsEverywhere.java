@@ -95,7 +95,7 @@ final class SecretsEverywhere implements AutoCloseable {
         // As proxies do, which repeat the line that they do not understand.
         Files.writeString(directory.resolve("complain"), "echo \"line 1: unknown: $(cat \"$1\")\"; exit 1\n");
         Files.writeString(
-                directory.resolve("environment"), "env > " + directory.resolve("environment.txt") + "; exit 1\n");
+                directory.resolve("environment"), "env >> " + directory.resolve("environment.txt") + "; exit 1\n");
     }
 
     private String watcher() {
