@@ -161,17 +161,7 @@ final class CheckScheduler {
             limits.met("cannot start a process", now);
             return;
         }
-        long total = target.dnsNanos + now - execution.openedNanos;
-        report(
-                target,
-                new ProbeResult(
-                        target.startedAt,
-                        new Timings(target.dnsNanos, 0, 0, 0, total),
-                        ExternalCommand.judge(result),
-                        target.reported(target.address()),
-                        0,
-                        PeerDetails.said(
-                                ExternalCommand.said(target.plan.command().words(), result))));
+        report(target, execution.result(result, now));
     }
 
     /** Suspends the deadline while Outrider itself computes. Returns the nanoseconds that were left. */
@@ -231,12 +221,7 @@ final class CheckScheduler {
     void moved(String name, List<InetAddress> addresses) {
         long now = loop.now();
         for (ScheduledCheck target : List.copyOf(roster.targets())) {
-            boolean lost = target.plan.literal.isEmpty()
-                    && target.plan.address.host().equals(name)
-                    && target.address()
-                            .filter(at -> !addresses.contains(at.getAddress()))
-                            .isPresent();
-            if (lost) {
+            if (target.hasLostItsAddress(name, addresses)) {
                 abort(target);
                 roster.schedule(target, now);
             }

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.probe;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import org.bolabaden.outrider.probe.ProbeResult.Timings;
 import org.bolabaden.outrider.process.Commands;
 import org.bolabaden.outrider.process.Commands.Result;
 
@@ -15,7 +16,7 @@ final class CommandCheck extends TimedTask {
 
     private static final Result FAULT = new Result.NotStarted("a fault in Outrider");
 
-    final long openedNanos;
+    private final long openedNanos;
     private final Thread thread;
 
     /**
@@ -43,6 +44,18 @@ final class CommandCheck extends TimedTask {
 
     void start() {
         thread.start();
+    }
+
+    /** Returns the check's result for a command that has ended at {@code now}. */
+    ProbeResult result(Result end, long now) {
+        long total = target.dnsNanos + now - openedNanos;
+        return new ProbeResult(
+                target.startedAt,
+                new Timings(target.dnsNanos, 0, 0, 0, total),
+                ExternalCommand.judge(end),
+                target.reported(target.address()),
+                0,
+                PeerDetails.said(ExternalCommand.said(target.plan.command().words(), end)));
     }
 
     /** Stops the command. Its result comes only when it has ended, so two commands for one backend never overlap. */

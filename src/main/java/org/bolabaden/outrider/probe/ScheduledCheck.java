@@ -127,6 +127,13 @@ final class ScheduledCheck extends DueQueue.Entry {
         return address;
     }
 
+    /** Returns true if this check resolved the name to an address that is not among the name's present ones. */
+    boolean hasLostItsAddress(String name, List<InetAddress> present) {
+        return plan.literal.isEmpty()
+                && plan.address.host().equals(name)
+                && address.filter(at -> !present.contains(at.getAddress())).isPresent();
+    }
+
     /**
      * Returns the address for the check's result. Sessions are sent there, so it is empty if another host was checked.
      */
