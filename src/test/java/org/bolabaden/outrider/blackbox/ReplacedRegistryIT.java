@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -101,6 +102,8 @@ class ReplacedRegistryIT {
     void theOthersTakeOverAndNothingOfTheFirstIsLeft() throws IOException {
         int all = SERVICES * BACKENDS;
         sidecar.services(services("first", 1, false)).start();
+        // The first rendering waits up to 30 s for the first checks of all backends.
+        await().atMost(PATIENCE).until(() -> Files.exists(directory.resolve("haproxy.cfg")));
         edge.start();
         await().atMost(PATIENCE).until(() -> statuses("first").getOrDefault("UP", 0) == all);
         await().atMost(PATIENCE).until(() -> count("1") == all || count("1.0") == all);
