@@ -45,7 +45,7 @@ public final class DistributionStage implements Stage {
     private final AtomicLong unchanged = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private volatile DistributionSettings settings = DistributionSettings.NONE;
-    private volatile Optional<String> error = Optional.empty();
+    private volatile Optional<FetchException> error = Optional.empty();
     private volatile Optional<Instant> lastSuccess;
     private volatile Set<Path> conflicts = Set.of();
     private volatile Runnable changed = () -> {};
@@ -73,7 +73,7 @@ public final class DistributionStage implements Stage {
                 SLICE,
                 Duration.ofSeconds(1),
                 this::turn,
-                bug -> failed("looking at the files failed: " + bug));
+                bug -> failed(FetchException.failed("looking at the files failed: " + bug)));
         this.lastSuccess = pull.here().map(Pull.Here::at);
         read();
         if (settings.git().isPresent() && pull.here().isEmpty()) {
@@ -94,7 +94,8 @@ public final class DistributionStage implements Stage {
                 throw mistakes;
             }
             List<ConfigurationError> all = new ArrayList<>(mistakes.errors());
-            all.add(new ConfigurationError(files.distributionFile(), 1, 1, error.get()));
+            all.add(new ConfigurationError(
+                    files.distributionFile(), 1, 1, error.get().reason()));
             throw new ConfigurationException(all);
         }
     }
@@ -158,7 +159,7 @@ public final class DistributionStage implements Stage {
                 settings.git().map(DistributionSettings.Git::branch),
                 here.map(Pull.Here::commit),
                 here.map(Pull.Here::at),
-                error,
+                error.map(FetchException::reason),
                 conflicts.stream().map(Path::toString).toList());
     }
 
@@ -213,16 +214,16 @@ public final class DistributionStage implements Stage {
             try {
                 succeeded(pull.look(wanted), wanted);
             } catch (FetchException fault) {
-                failed(fault.reason());
+                failed(fault);
             } catch (RuntimeException | Error broken) {
-                failed("looking at the repository failed: " + broken);
+                failed(FetchException.failed("looking at the repository failed: " + broken));
             }
         });
     }
 
     private void succeeded(Pull.Look look, DistributionSettings.Git wanted) {
         lastSuccess = Optional.of(clock.instant());
-        Optional<String> was = error;
+        Optional<FetchException> was = error;
         error = Optional.empty();
         String now = Pull.shortened(look.commit());
         switch (look) {
@@ -253,16 +254,16 @@ public final class DistributionStage implements Stage {
         events.emit(Event.info("registry_fetched").change(from, to).reason(branch));
     }
 
-    private void failed(String reason) {
+    private void failed(FetchException failure) {
         failed.incrementAndGet();
-        if (!error.equals(Optional.of(reason))) {
+        if (!error.map(FetchException::fault).equals(Optional.of(failure.fault()))) {
             events.emit(Event.warn("registry_fetch_failed")
-                    .reason(reason
+                    .reason(failure.reason()
                             + pull.here()
                                     .map(here -> "; commit " + Pull.shortened(here.commit()) + " stays")
                                     .orElse("")));
         }
-        error = Optional.of(reason);
+        error = Optional.of(failure);
     }
 
     private void lookForConflicts() {

@@ -46,7 +46,7 @@ final class Git implements AutoCloseable {
         if (result instanceof Result.Ended ended && ended.exit() == 0) {
             return ended.output();
         }
-        throw FetchException.failed(GitErrors.line(what, result));
+        throw FetchException.failed(GitErrors.line(what, result), GitErrors.fault(result));
     }
 
     /** Stops a git command that is still running. */

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.distribution;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.observe.ProgramOutput;
@@ -11,6 +12,7 @@ import org.bolabaden.outrider.process.Commands.Result;
 final class GitErrors {
     private static final Pattern TELLING =
             Pattern.compile("(?:fatal|error|ERROR|remote|ssh): .*|.*(?:Permission denied|verification failed).*");
+    private static final Pattern TIME_TAKEN = Pattern.compile(" after [0-9]+ (ms|milliseconds)");
     private static final int LONGEST = 300;
 
     private static final List<Map.Entry<Pattern, String>> REMEDIES = List.of(
@@ -55,18 +57,34 @@ final class GitErrors {
         };
     }
 
+    /**
+     * Returns a text that stays the same while a fault lasts. The message does not: it names the command that met the
+     * fault, has the time that a connection took to fail, and words a refused token by the request that was refused.
+     */
+    static String fault(Result result) {
+        return result instanceof Result.Ended ended
+                ? remedy(ended).orElseGet(() -> TIME_TAKEN.matcher(said(ended)).replaceAll(""))
+                : line("git", result);
+    }
+
     private static String told(Result.Ended ended) {
+        return said(ended) + remedy(ended).map(remedy -> "; " + remedy).orElse("");
+    }
+
+    private static String said(Result.Ended ended) {
         List<String> lines = ended.output().lines().map(String::strip).toList();
         String said = lines.stream()
                 .filter(line -> TELLING.matcher(line).matches())
                 .findFirst()
                 .or(() -> lines.stream().filter(line -> !line.isEmpty()).reduce((first, last) -> last))
                 .orElse("ended with exit code " + ended.exit());
-        String cut = PrintableText.line(ProgramOutput.ofAny().shown(said), LONGEST);
+        return PrintableText.line(ProgramOutput.ofAny().shown(said), LONGEST);
+    }
+
+    private static Optional<String> remedy(Result.Ended ended) {
         return REMEDIES.stream()
                 .filter(remedy -> remedy.getKey().matcher(ended.output()).find())
-                .map(remedy -> cut + "; " + remedy.getValue())
-                .findFirst()
-                .orElse(cut);
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 }

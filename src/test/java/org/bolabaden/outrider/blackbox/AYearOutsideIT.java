@@ -136,7 +136,7 @@ class AYearOutsideIT {
                     .awaitEvent("started", any -> true);
             read = sidecar.events().size();
 
-            host.wants("the-second-token");
+            host.wantsFromTheNextPostOn("the-second-token");
             await().atMost(Sidecar.PATIENCE)
                     .until(() -> !news("registry_fetch_failed").isEmpty());
             DirectoryListing.delete(remote);

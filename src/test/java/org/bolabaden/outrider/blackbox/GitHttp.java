@@ -21,6 +21,7 @@ final class GitHttp implements AutoCloseable {
     private final HttpServer server;
     private final Path root;
     private volatile String password;
+    private volatile Runnable beforePost = () -> {};
     private final List<String> refused = new CopyOnWriteArrayList<>();
 
     GitHttp(Path root, String password) throws IOException {
@@ -36,9 +37,9 @@ final class GitHttp implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/" + repository;
     }
 
-    /** The token has expired, and this is the next one. */
-    void wants(String other) {
-        password = other;
+    /** The token expires in the middle of git's next command: after its first request, and before its second. */
+    void wantsFromTheNextPostOn(String other) {
+        beforePost = () -> password = other;
     }
 
     /** The credentials that were turned down. */
@@ -48,6 +49,9 @@ final class GitHttp implements AutoCloseable {
 
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
+            if (exchange.getRequestMethod().equals("POST")) {
+                beforePost.run();
+            }
             Optional<String> given = Optional.ofNullable(
                             exchange.getRequestHeaders().getFirst("Authorization"))
                     .map(header -> new String(

@@ -109,6 +109,17 @@ class GitEnvironmentTest {
     }
 
     @Test
+    void aFaultStaysTheSameHoweverLongTheConnectionTookToFail() {
+        String said = "fatal: unable to access 'https://example.org/x.git/': Failed to connect to example.org port 443"
+                + " after %d ms: Couldn't connect to server";
+        String fault = GitErrors.fault(new Result.Ended(128, said.formatted(3)));
+
+        assertThat(GitErrors.fault(new Result.Ended(128, said.formatted(27)))).isEqualTo(fault);
+        assertThat(GitErrors.fault(new Result.Ended(128, "fatal: Authentication failed")))
+                .isNotEqualTo(fault);
+    }
+
+    @Test
     void aMissingGitIsNamed() {
         assertThat(GitErrors.line("git fetch", new Result.NotStarted("No such file")))
                 .contains("install git");
