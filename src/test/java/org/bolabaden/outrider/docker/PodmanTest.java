@@ -72,7 +72,16 @@ class PodmanTest {
             }
         } finally {
             Debian.run(60, podman("rm --force --ignore --time 0 cache alone"));
+            awaitPodmansEnd();
         }
+    }
+
+    /** A container's monitor runs {@code podman container cleanup} after {@code rm}, which writes the store anew. */
+    private void awaitPodmansEnd() {
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> ProcessHandle.allProcesses()
+                        .flatMap(process -> process.info().commandLine().stream())
+                        .noneMatch(command -> command.contains(directory.toString())));
     }
 
     @Test
