@@ -5,11 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -82,17 +79,9 @@ class NoDescriptorsIT {
     }
 
     /** What is open for good, as far as one can tell: its number, and what it is. */
-    private Map<String, String> open() throws IOException {
-        Map<String, String> open = new HashMap<>();
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(Path.of("/proc/" + sidecar.pid() + "/fd"))) {
-            for (Path one : all) {
-                String what = Files.readSymbolicLink(one).toString();
-                String number = one.getFileName().toString();
-                if (number.length() == 1 && number.charAt(0) <= '2' || what.startsWith("anon_inode:")) {
-                    open.put(number, what);
-                }
-            }
-        }
+    private Map<Integer, String> open() throws IOException {
+        Map<Integer, String> open = OpenDescriptors.of(sidecar.pid());
+        open.entrySet().removeIf(one -> one.getKey() > 2 && !one.getValue().startsWith("anon_inode:"));
         return open;
     }
 
@@ -112,7 +101,7 @@ class NoDescriptorsIT {
             sidecar.awaitEvent(
                     "backend_up", event -> event.path("service").asText().equals(service));
         }
-        Map<String, String> open = open();
+        Map<Integer, String> open = open();
         limit("1");
 
         sidecar.awaitEvent("probe_limited", event -> true);

@@ -3,11 +3,10 @@ package org.bolabaden.outrider.blackbox;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** The sockets of a process, as the kernel lists them. */
 final class Sockets {
@@ -18,7 +17,7 @@ final class Sockets {
     /** The TCP ports that it listens on, and the UDP ports that it is bound to. */
     static Set<Integer> listening(long pid) throws IOException {
         Path process = Path.of("/proc", Long.toString(pid));
-        Set<String> inodes = inodes(process);
+        Set<String> inodes = inodes(pid);
         Set<Integer> ports = new TreeSet<>();
         for (String table : List.of("tcp", "tcp6", "udp", "udp6")) {
             for (String line : Files.readAllLines(process.resolve("net").resolve(table))) {
@@ -34,21 +33,10 @@ final class Sockets {
         return ports;
     }
 
-    private static Set<String> inodes(Path process) throws IOException {
-        Set<String> inodes = new HashSet<>();
-        try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
-            descriptors.forEach(descriptor -> {
-                try {
-                    String target = Files.readSymbolicLink(descriptor).toString();
-                    if (target.startsWith("socket:[")) {
-                        inodes.add(target.substring("socket:[".length(), target.length() - 1));
-                    }
-                } catch (IOException closed) {
-                    // Between the list and the look.
-                    return;
-                }
-            });
-        }
-        return inodes;
+    private static Set<String> inodes(long pid) throws IOException {
+        return OpenDescriptors.of(pid).values().stream()
+                .filter(target -> target.startsWith("socket:["))
+                .map(target -> target.substring("socket:[".length(), target.length() - 1))
+                .collect(Collectors.toSet());
     }
 }
