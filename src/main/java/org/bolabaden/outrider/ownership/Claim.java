@@ -106,13 +106,16 @@ public record Claim(
     }
 
     /**
-     * Returns true if Traefik could not choose between the two claims by their priorities, for a scheme that both
-     * serve.
+     * Returns true if Traefik could not choose between the two claims by their priorities. HTTPS decides where both serve
+     * it, since the plain router under a rule may be another container's, such as its redirect to HTTPS.
      */
     boolean ranksLike(Claim other) {
-        return requests.priorities().entrySet().stream()
-                .anyMatch(
-                        own -> own.getValue().equals(other.requests.priorities().get(own.getKey())));
+        Map<EdgeScheme, Integer> own = requests.priorities();
+        Map<EdgeScheme, Integer> others = other.requests.priorities();
+        EdgeScheme deciding = own.containsKey(EdgeScheme.HTTPS) && others.containsKey(EdgeScheme.HTTPS)
+                ? EdgeScheme.HTTPS
+                : EdgeScheme.HTTP;
+        return own.containsKey(deciding) && own.get(deciding).equals(others.get(deciding));
     }
 
     /** Returns true if the other claim gets requests that this one wants, as long as both exist. */

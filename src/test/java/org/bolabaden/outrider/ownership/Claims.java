@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.ownership;
 
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ public final class Claims {
     private final int minute;
     private String host = SHOP;
     private String path = "";
-    private int priority = 30;
+    private final Map<EdgeScheme, Integer> priorities = new EnumMap<>(Map.of(EdgeScheme.HTTPS, 30));
     private Claim.Guard guard = Claim.Guard.NONE;
     private Copies copies = Copies.UNSAID;
     private Optional<Instant> gone = Optional.empty();
@@ -70,11 +71,23 @@ public final class Claims {
 
     Claims path(String prefix) {
         path = prefix;
-        return priority(priority + prefix.length());
+        priorities.replaceAll((_, priority) -> priority + prefix.length());
+        return this;
     }
 
     Claims priority(int other) {
-        priority = other;
+        priorities.put(EdgeScheme.HTTPS, other);
+        return this;
+    }
+
+    /** The node has a router for plain HTTP under the same rule too. */
+    Claims plain(int priority) {
+        priorities.put(EdgeScheme.HTTP, priority);
+        return this;
+    }
+
+    Claims withoutHttps() {
+        priorities.remove(EdgeScheme.HTTPS);
         return this;
     }
 
@@ -98,7 +111,7 @@ public final class Claims {
     }
 
     Claim build() {
-        Claim.Requests requests = new Claim.Requests(host + path, path.isEmpty(), Map.of(EdgeScheme.HTTPS, priority));
+        Claim.Requests requests = new Claim.Requests(host + path, path.isEmpty(), Map.copyOf(priorities));
         return new Claim(host, node, Claim.Source.TRAEFIK, requests, application, guard, copies, at(minute), gone);
     }
 }

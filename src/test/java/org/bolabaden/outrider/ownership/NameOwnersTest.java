@@ -13,6 +13,8 @@ import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Registry;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who owns a name. */
 class NameOwnersTest {
@@ -37,6 +39,27 @@ class NameOwnersTest {
 
         assertThat(serving(path, published(BIRCH, 2))).containsExactly(path);
         assertThat(serving(path, published(BIRCH, 0))).containsExactly(published(BIRCH, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 4})
+    void aRedirectThatTwoNodesShareIsNoContestWhicheverNodeCameFirst(int minute) {
+        Claim higher = of(ALDER, "shop", 1).priority(56).build();
+        Claim lower = of(CEDAR, "other", 3).priority(27).plain(27).build();
+        Claim withBothContainers =
+                of(BIRCH, "shop", minute).priority(56).plain(27).build();
+
+        assertThat(serving(higher, withBothContainers, lower))
+                .containsExactlyInAnyOrder(higher, withBothContainers, lower);
+    }
+
+    @Test
+    void plainRoutersOfEqualPriorityContestANameUnlessBothApplicationsServeHttps() {
+        Claim older = of(ALDER, "shop", 1).plain(27).build();
+        Claims younger = of(BIRCH, "other", 2).withoutHttps();
+
+        assertThat(serving(older, younger.plain(27).build())).containsExactly(older);
+        assertThat(serving(older, younger.plain(28).build())).hasSize(2);
     }
 
     @Test
