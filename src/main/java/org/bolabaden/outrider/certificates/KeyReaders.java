@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.files.AtomicFile;
@@ -28,6 +29,8 @@ import org.bolabaden.outrider.files.DurableDirectory;
  */
 record KeyReaders(Optional<Integer> group, boolean closed) {
     private static final int SET_GROUP = 02000;
+    private static final int GROUP_READS = 040;
+    private static final int OTHERS_READ = 04;
     private static final int GROUP_ENTERS = 010;
     private static final int OTHERS_ENTER = 01;
 
@@ -37,6 +40,18 @@ record KeyReaders(Optional<Integer> group, boolean closed) {
         boolean shared = (mode & GROUP_ENTERS) != 0 && (closed || (mode & SET_GROUP) != 0);
         Integer group = (Integer) Files.getAttribute(directory, "unix:gid");
         return new KeyReaders(Optional.of(group).filter(any -> shared), closed);
+    }
+
+    /**
+     * Returns the readers of keys that lie beside a rendered file. If that file is readable for its group and closed to
+     * others (0640), the group is the proxy's, whatever the directory says.
+     */
+    static KeyReaders beside(Path rendered) throws IOException {
+        KeyReaders ofDirectory = of(Objects.requireNonNull(rendered.getParent()));
+        int mode = Files.exists(rendered) ? (Integer) Files.getAttribute(rendered, "unix:mode") : 0;
+        return (mode & (GROUP_READS | OTHERS_READ)) == GROUP_READS
+                ? new KeyReaders(Optional.of((Integer) Files.getAttribute(rendered, "unix:gid")), ofDirectory.closed)
+                : ofDirectory;
     }
 
     /** Replaces the file, unless it has that text. Its permissions are set in either case. */

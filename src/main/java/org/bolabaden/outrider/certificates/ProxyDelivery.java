@@ -22,7 +22,7 @@ final class ProxyDelivery {
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(30);
     private static final int HTTPS = 443;
 
-    private final Optional<Path> traefik;
+    private final Optional<Path> traefikOutput;
     private final int traefikPort;
     private final Optional<Path> haproxy;
     private final Optional<RuntimeSocket> socket;
@@ -39,7 +39,7 @@ final class ProxyDelivery {
      * @param worker the process id of HAProxy's worker; empty while it does not answer
      */
     ProxyDelivery(NodeSettings settings, Supplier<Optional<Long>> worker) {
-        this.traefik = CertificatePlaces.traefikFile(settings);
+        this.traefikOutput = CertificatePlaces.traefikOutput(settings);
         this.traefikPort = settings.discovery()
                 .flatMap(DiscoverySettings::edge)
                 .map(edge -> Endpoint.of(edge).port())
@@ -53,8 +53,11 @@ final class ProxyDelivery {
     List<CertificateProblem> deliver(List<KeyedCertificate> certificates) {
         List<CertificateProblem> problems = new ArrayList<>();
         if (!certificates.equals(written) || System.nanoTime() - writtenUntil >= 0) {
-            traefik.flatMap(file ->
-                            write("Traefik", file, () -> TraefikCertificateFile.write(file, certificates, traefikPort)))
+            traefikOutput
+                    .flatMap(rendered -> write(
+                            "Traefik",
+                            TraefikCertificateFile.beside(rendered),
+                            () -> TraefikCertificateFile.write(rendered, certificates, traefikPort)))
                     .ifPresent(problems::add);
             haproxy.flatMap(place ->
                             write("HAProxy", place, () -> HaproxyCertificateDirectory.write(place, certificates)))

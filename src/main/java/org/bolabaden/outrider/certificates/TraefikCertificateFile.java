@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.process.SocketOwners;
+import org.bolabaden.outrider.registry.CertificatePlaces;
 
 /**
  * Traefik's file of certificates. It holds PEM text and no paths, because Traefik may see no other directory, and does
@@ -18,25 +18,30 @@ final class TraefikCertificateFile {
 
     private TraefikCertificateFile() {}
 
+    static Path beside(Path rendered) {
+        return rendered.resolveSibling(CertificatePlaces.TRAEFIK_FILE);
+    }
+
     /**
      * Writes the file, unless Traefik could not read it. An unreadable file would make Traefik ignore the whole
      * directory.
      *
+     * @param rendered the file with Traefik's routers, beside which the certificates go
      * @param port Traefik's HTTPS port, whose listener shows which user Traefik runs as
      */
-    static void write(Path file, List<KeyedCertificate> certificates, int port) throws IOException {
+    static void write(Path rendered, List<KeyedCertificate> certificates, int port) throws IOException {
+        Path file = beside(rendered);
         if (certificates.isEmpty()) {
             // Traefik refuses a file with an empty list, and with it the whole directory.
             Files.deleteIfExists(file);
             return;
         }
-        Path directory = Objects.requireNonNull(file.getParent());
-        KeyReaders readers = KeyReaders.of(directory);
+        KeyReaders readers = KeyReaders.beside(rendered);
         Optional<Integer> stranger = readers.group().isPresent() ? Optional.empty() : otherUser(file, port);
         if (stranger.isPresent()) {
             Files.deleteIfExists(file);
             throw new IOException("the proxy at port " + port + " runs as user " + stranger.get()
-                    + ", who may not read the keys; give " + directory + " to its group, with mode 2750");
+                    + ", who may not read the keys; give " + file.getParent() + " to its group, with mode 2750");
         }
         readers.write(file, text(certificates));
     }

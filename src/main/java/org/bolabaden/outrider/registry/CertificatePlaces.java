@@ -18,7 +18,12 @@ public final class CertificatePlaces {
      * rendered for Traefik.
      */
     public static Optional<Path> traefikFile(NodeSettings settings) {
-        return beside(settings, "builtin:traefik-http", TRAEFIK_FILE);
+        return traefikOutput(settings).map(file -> file.resolveSibling(TRAEFIK_FILE));
+    }
+
+    /** Returns the rendered file beside which Traefik's certificates go. */
+    public static Optional<Path> traefikOutput(NodeSettings settings) {
+        return output(settings, "builtin:traefik-http");
     }
 
     /**
@@ -26,7 +31,9 @@ public final class CertificatePlaces {
      * not serve HTTP.
      */
     public static Optional<Path> haproxyDirectory(NodeSettings settings) {
-        return settings.certificates().flatMap(any -> beside(settings, "builtin:haproxy-http", HAPROXY_DIRECTORY));
+        return settings.certificates()
+                .flatMap(any -> output(settings, "builtin:haproxy-http"))
+                .map(file -> file.resolveSibling(HAPROXY_DIRECTORY));
     }
 
     /** Whether {@code builtin:haproxy-http} binds HTTPS. */
@@ -35,10 +42,10 @@ public final class CertificatePlaces {
                 || haproxyDirectory(settings).isPresent();
     }
 
-    private static Optional<Path> beside(NodeSettings settings, String input, String name) {
+    private static Optional<Path> output(NodeSettings settings, String input) {
         return settings.templates().stream()
                 .filter(template -> template.input().equals(input))
                 .findFirst()
-                .map(template -> template.output().toAbsolutePath().normalize().resolveSibling(name));
+                .map(template -> template.output().toAbsolutePath().normalize());
     }
 }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is on the disk: the state directory, and the proxies' files. */
 @Tag("slow")
@@ -47,6 +48,25 @@ class KeptCertificatesTest {
         return new HeldCertificates(directory.resolve("state"), List.of(delivered), events::add, Instant.now());
     }
 
+    private Path rendered() {
+        return directory.resolve("outrider.yaml");
+    }
+
+    private static boolean mayRead(Path file, int user, int group) throws Exception {
+        return new ProcessBuilder(
+                                "setpriv",
+                                "--reuid=" + user,
+                                "--regid=" + group,
+                                "--clear-groups",
+                                "cat",
+                                file.toString())
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .redirectError(ProcessBuilder.Redirect.DISCARD)
+                        .start()
+                        .waitFor()
+                == 0;
+    }
+
     private static String mode(Path file) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }
@@ -65,9 +85,9 @@ class KeptCertificatesTest {
 
     @Test
     void aLostStateDirectoryIsRestoredFromEitherProxy() throws IOException {
-        Path traefik = directory.resolve("traefik.yaml");
+        Path traefik = TraefikCertificateFile.beside(rendered());
         Path haproxy = directory.resolve("haproxy");
-        TraefikCertificateFile.write(traefik, List.of(shop), port);
+        TraefikCertificateFile.write(rendered(), List.of(shop), port);
         HaproxyCertificateDirectory.write(haproxy, List.of(shop));
 
         for (Path delivered : List.of(traefik, haproxy)) {
@@ -79,9 +99,9 @@ class KeptCertificatesTest {
 
     @Test
     void aCertificateWhoseFileWasEmptiedIsRestoredFromTheProxy() throws IOException {
-        Path traefik = directory.resolve("traefik.yaml");
+        Path traefik = TraefikCertificateFile.beside(rendered());
         start().take(shop, Instant.now());
-        TraefikCertificateFile.write(traefik, List.of(shop), port);
+        TraefikCertificateFile.write(rendered(), List.of(shop), port);
         Files.writeString(
                 directory
                         .resolve("state/certificates/held")
@@ -95,18 +115,45 @@ class KeptCertificatesTest {
     @ParameterizedTest
     @CsvSource({"755, rw-------", "700, rw-------", "750, rw-r-----", "2755, rw-r-----"})
     void theProxysDirectorySaysWhetherItsGroupReadsTheKeys(String octal, String expected) throws IOException {
-        Path file = directory.resolve("traefik.yaml");
+        Path file = TraefikCertificateFile.beside(rendered());
         Files.setAttribute(directory, "unix:mode", Integer.parseInt(octal, 8));
 
-        TraefikCertificateFile.write(file, List.of(shop), port);
+        TraefikCertificateFile.write(rendered(), List.of(shop), port);
 
         assertThat(mode(file)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"755", "1775", "2775"})
+    void theGroupThatAloneReadsTheRoutersReadsTheKeysToo(String directoryMode) throws Exception {
+        Fleet.requireRoot();
+        int traefik = 4711;
+        Files.setAttribute(directory, "unix:mode", Integer.parseInt(directoryMode, 8));
+        Files.setAttribute(Files.createFile(rendered()), "unix:gid", traefik);
+        Files.setAttribute(rendered(), "unix:mode", 0640);
+
+        TraefikCertificateFile.write(rendered(), List.of(shop), port);
+
+        Path keys = TraefikCertificateFile.beside(rendered());
+        assertThat(mayRead(keys, traefik, traefik)).as("Traefik reads").isTrue();
+        assertThat(mayRead(keys, 65534, 65534)).as("another user reads").isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"644", "600"})
+    void routersThatAllOrOnlyTheirOwnerMayReadOpenTheKeysToNoGroup(String routersMode) throws IOException {
+        Files.setAttribute(directory, "unix:mode", 0755);
+        Files.setAttribute(Files.createFile(rendered()), "unix:mode", Integer.parseInt(routersMode, 8));
+
+        TraefikCertificateFile.write(rendered(), List.of(shop), port);
+
+        assertThat(mode(TraefikCertificateFile.beside(rendered()))).isEqualTo("rw-------");
     }
 
     @Test
     void aTraefikOfAnotherUserGetsNoFileThatItCannotRead() throws Exception {
         Fleet.requireRoot();
-        Path file = directory.resolve("traefik.yaml");
+        Path file = TraefikCertificateFile.beside(rendered());
         Process listener = new ProcessBuilder(
                         "setpriv",
                         "--reuid=65534",
@@ -121,12 +168,12 @@ class KeptCertificatesTest {
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> SocketOwners.read(port).isListening());
 
-            assertThatThrownBy(() -> TraefikCertificateFile.write(file, List.of(shop), port))
+            assertThatThrownBy(() -> TraefikCertificateFile.write(rendered(), List.of(shop), port))
                     .hasMessageContaining("runs as user 65534");
             assertThat(file).doesNotExist();
 
             Files.setAttribute(directory, "unix:mode", 02750);
-            TraefikCertificateFile.write(file, List.of(shop), port);
+            TraefikCertificateFile.write(rendered(), List.of(shop), port);
             assertThat(file).exists();
         } finally {
             listener.destroyForcibly();
