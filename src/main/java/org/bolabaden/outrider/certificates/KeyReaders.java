@@ -13,10 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.files.DurableDirectory;
+import org.bolabaden.outrider.secret.Permissions;
 
 /**
  * Decides who may read the keys in a proxy's directory. The proxy often runs as another user than Outrider, so the
- * directory's permissions decide:
+ * directory's permissions decide, unless {@linkplain #beside a rendered file} names the proxy's group:
  *
  * <ul>
  *   <li>A directory that only its owner and group may enter (0750), or that passes on its group (g+s), shares the keys
@@ -48,10 +49,10 @@ record KeyReaders(Optional<Integer> group, boolean closed) {
      */
     static KeyReaders beside(Path rendered) throws IOException {
         KeyReaders ofDirectory = of(Objects.requireNonNull(rendered.getParent()));
-        int mode = Files.exists(rendered) ? (Integer) Files.getAttribute(rendered, "unix:mode") : 0;
-        return (mode & (GROUP_READS | OTHERS_READ)) == GROUP_READS
-                ? new KeyReaders(Optional.of((Integer) Files.getAttribute(rendered, "unix:gid")), ofDirectory.closed)
-                : ofDirectory;
+        return Permissions.of(rendered)
+                .filter(found -> (found.mode() & (GROUP_READS | OTHERS_READ)) == GROUP_READS)
+                .map(found -> new KeyReaders(Optional.of(found.groupId()), ofDirectory.closed))
+                .orElse(ofDirectory);
     }
 
     /** Replaces the file, unless it has that text. Its permissions are set in either case. */

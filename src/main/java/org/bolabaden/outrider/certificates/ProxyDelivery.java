@@ -56,7 +56,7 @@ final class ProxyDelivery {
             traefikOutput
                     .flatMap(rendered -> write(
                             "Traefik",
-                            TraefikCertificateFile.beside(rendered),
+                            CertificatePlaces.traefikFileBeside(rendered),
                             () -> TraefikCertificateFile.write(rendered, certificates, traefikPort)))
                     .ifPresent(problems::add);
             haproxy.flatMap(place ->

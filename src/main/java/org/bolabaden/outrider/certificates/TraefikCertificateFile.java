@@ -18,10 +18,6 @@ final class TraefikCertificateFile {
 
     private TraefikCertificateFile() {}
 
-    static Path beside(Path rendered) {
-        return rendered.resolveSibling(CertificatePlaces.TRAEFIK_FILE);
-    }
-
     /**
      * Writes the file, unless Traefik could not read it. An unreadable file would make Traefik ignore the whole
      * directory.
@@ -30,7 +26,7 @@ final class TraefikCertificateFile {
      * @param port Traefik's HTTPS port, whose listener shows which user Traefik runs as
      */
     static void write(Path rendered, List<KeyedCertificate> certificates, int port) throws IOException {
-        Path file = beside(rendered);
+        Path file = CertificatePlaces.traefikFileBeside(rendered);
         if (certificates.isEmpty()) {
             // Traefik refuses a file with an empty list, and with it the whole directory.
             Files.deleteIfExists(file);

@@ -18,7 +18,11 @@ public final class CertificatePlaces {
      * rendered for Traefik.
      */
     public static Optional<Path> traefikFile(NodeSettings settings) {
-        return traefikOutput(settings).map(file -> file.resolveSibling(TRAEFIK_FILE));
+        return traefikOutput(settings).map(CertificatePlaces::traefikFileBeside);
+    }
+
+    public static Path traefikFileBeside(Path rendered) {
+        return rendered.resolveSibling(TRAEFIK_FILE);
     }
 
     /** Returns the rendered file beside which Traefik's certificates go. */

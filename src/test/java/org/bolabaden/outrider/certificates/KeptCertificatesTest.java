@@ -20,6 +20,7 @@ import org.bolabaden.outrider.fleet.Fleet;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.process.SocketOwners;
+import org.bolabaden.outrider.registry.CertificatePlaces;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,7 +86,7 @@ class KeptCertificatesTest {
 
     @Test
     void aLostStateDirectoryIsRestoredFromEitherProxy() throws IOException {
-        Path traefik = TraefikCertificateFile.beside(rendered());
+        Path traefik = CertificatePlaces.traefikFileBeside(rendered());
         Path haproxy = directory.resolve("haproxy");
         TraefikCertificateFile.write(rendered(), List.of(shop), port);
         HaproxyCertificateDirectory.write(haproxy, List.of(shop));
@@ -99,7 +100,7 @@ class KeptCertificatesTest {
 
     @Test
     void aCertificateWhoseFileWasEmptiedIsRestoredFromTheProxy() throws IOException {
-        Path traefik = TraefikCertificateFile.beside(rendered());
+        Path traefik = CertificatePlaces.traefikFileBeside(rendered());
         start().take(shop, Instant.now());
         TraefikCertificateFile.write(rendered(), List.of(shop), port);
         Files.writeString(
@@ -115,7 +116,7 @@ class KeptCertificatesTest {
     @ParameterizedTest
     @CsvSource({"755, rw-------", "700, rw-------", "750, rw-r-----", "2755, rw-r-----"})
     void theProxysDirectorySaysWhetherItsGroupReadsTheKeys(String octal, String expected) throws IOException {
-        Path file = TraefikCertificateFile.beside(rendered());
+        Path file = CertificatePlaces.traefikFileBeside(rendered());
         Files.setAttribute(directory, "unix:mode", Integer.parseInt(octal, 8));
 
         TraefikCertificateFile.write(rendered(), List.of(shop), port);
@@ -134,7 +135,7 @@ class KeptCertificatesTest {
 
         TraefikCertificateFile.write(rendered(), List.of(shop), port);
 
-        Path keys = TraefikCertificateFile.beside(rendered());
+        Path keys = CertificatePlaces.traefikFileBeside(rendered());
         assertThat(mayRead(keys, traefik, traefik)).as("Traefik reads").isTrue();
         assertThat(mayRead(keys, 65534, 65534)).as("another user reads").isFalse();
     }
@@ -147,13 +148,13 @@ class KeptCertificatesTest {
 
         TraefikCertificateFile.write(rendered(), List.of(shop), port);
 
-        assertThat(mode(TraefikCertificateFile.beside(rendered()))).isEqualTo("rw-------");
+        assertThat(mode(CertificatePlaces.traefikFileBeside(rendered()))).isEqualTo("rw-------");
     }
 
     @Test
     void aTraefikOfAnotherUserGetsNoFileThatItCannotRead() throws Exception {
         Fleet.requireRoot();
-        Path file = TraefikCertificateFile.beside(rendered());
+        Path file = CertificatePlaces.traefikFileBeside(rendered());
         Process listener = new ProcessBuilder(
                         "setpriv",
                         "--reuid=65534",
