@@ -70,7 +70,8 @@ if [ $INPUT = auto ]; then
     if [ -t 0 ] && [ -t 1 ]; then INPUT=yes; fi
 fi
 
-# A run that `outrider node add` has started over ssh goes on after a Ctrl-C there. Two runs at once would remove each other's Traefik.
+# Two runs at once would remove each other's Traefik. An earlier run may still be going: a Ctrl-C of `outrider node add` does not stop the
+# run that it started over ssh.
 wait_for_other_runs() {
     local directory=${ENV_FILE%/*}/secrets
     if [ ! -d "$directory" ] || ! command -v flock >/dev/null; then return; fi
@@ -120,7 +121,7 @@ say_containers() {
     fi
 }
 
-# The same steps as make_all and start_containers, without doing them.
+# Prints what make_all and start_containers would do, and changes nothing.
 plan() {
     STEP=0
     remember_unfinished
@@ -187,7 +188,7 @@ if [ $ONLY_CHECK = yes ]; then exit; fi
 if has_profile redis; then advise_on_redis; fi
 plan
 if [ $DRY = no ]; then
-    # Without it a Ctrl-C ends what is waited for, and not this.
+    # Without this trap, Ctrl-C would end only the current child process, and the script would go on.
     trap 'say "stopped half-way: run this again, and it finishes what it began" >&2; exit 130' INT TERM
     if [ ${#CHANGES[@]} -gt 0 ]; then WRITE=yes make_all; fi
     if [ $START = yes ]; then

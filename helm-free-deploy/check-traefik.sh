@@ -24,7 +24,7 @@ docker version &>/dev/null || die "Docker does not answer, or you may not use it
 look_at_traefik "$@" || exit 2
 report_traefik
 
-# What Outrider's container is made of.
+# Keeps only the facts about Traefik that the definition of Outrider's container depends on.
 footing() { grep -E '^(PROJECT|DIRECTORY|MOUNT|GROUP)=' || true; }
 if [ "$(footing <<<"$FACTS")" != "$(stored_facts | footing)" ]; then
     echo "But Traefik's directory, user or project has changed since Outrider was set up: sudo $HERE/bootstrap.sh"

@@ -1,13 +1,13 @@
-# One node, without swarm or cluster. bootstrap.sh makes and checks what this file wants, and a .env beside it, by which
-# `docker compose ps`, `logs traefik` and all others in this directory mean this node and the profiles that it has:
+# One node, without swarm or cluster. bootstrap.sh creates and checks what this file needs. It also links a .env beside it, so that `docker
+# compose` commands in this directory use this node's settings and profiles:
 #
 #   edge           traefik (HTTP and TLS), haproxy (TCP), outrider
 #   discovery      docker-filter, by which traefik and outrider see the containers; bootstrap.sh adds it for DISCOVERY=yes
 #   redis          one redis and one sentinel of a set of three or more nodes
 #   observability  prometheus, loki, alloy, grafana; alloy on each node, the others on one or two
 #
-# Everything is configured by directories below BOLABADEN_ETC and kept below BOLABADEN_STATE; bootstrap.sh makes both. Directories
-# are mounted, never single files: a file that is replaced by a rename is not seen through a mount of it.
+# Configuration is below BOLABADEN_ETC and data below BOLABADEN_STATE; bootstrap.sh creates both. Mount directories, not single files: the
+# mount of a file keeps showing the old content after the file is replaced by a rename.
 name: bolabaden
 
 x-logging: &logging
@@ -15,7 +15,7 @@ x-logging: &logging
   options: {max-size: 10m, max-file: "5"}
 
 x-service: &service
-  # Not unless-stopped: whatever sends a container a signal by Docker, a reload too, has it count as stopped by hand.
+  # Not unless-stopped: after any signal sent through Docker, even for a reload, a container counts as stopped by hand.
   restart: always
   logging: *logging
   security_opt: ["no-new-privileges:true"]
@@ -26,7 +26,7 @@ services:
     <<: *service
     profiles: [edge]
     image: docker.io/library/traefik:v3.7.18
-    # The ports of the public, and the clients' own addresses in the logs.
+    # On the host's network Traefik binds the public ports itself, and logs the clients' real addresses.
     network_mode: host
     read_only: true
     cap_add: [NET_BIND_SERVICE]
@@ -43,7 +43,7 @@ services:
   haproxy:
     <<: *service
     profiles: [edge]
-    # The same version as the one in outrider's image, which checks what this one reads.
+    # Keep this version equal to the HAProxy in Outrider's image, which validates the configuration for this container.
     image: docker.io/library/haproxy:3.2.26
     network_mode: host
     read_only: true
@@ -60,7 +60,7 @@ services:
       timeout: 3s
       retries: 3
       start_period: 5s
-    # Longer than hard-stop-after would be too long for anybody; sessions that last are cut after this.
+    # Sessions still open after this time are cut. Waiting for hard-stop-after (30m) would make a stop too slow.
     stop_grace_period: 30s
 
   outrider:
@@ -71,7 +71,7 @@ services:
       context: ..
       dockerfile: src/main/docker/Dockerfile.edge
       args: {OUTRIDER: "outrider:0.2.0", HAPROXY: "3.2.26"}
-    # It checks what is on the loopback as well, and peers reach it at NODE_ADDRESS.
+    # Outrider checks backends on the host's loopback too, and peers reach it at NODE_ADDRESS.
     network_mode: host
     read_only: true
     user: "65532:65532"
@@ -89,9 +89,9 @@ services:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/registry", target: /etc/bolabaden/registry, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/docker-filter", target: /run/docker-filter, read_only: true, bind: {create_host_path: false}}
     tmpfs: ["/tmp:mode=1777,size=64m"]
-    # With time for the JVM build on a small host.
+    # The timeouts are long enough for the JVM build on a small host.
     healthcheck: {test: ["CMD", "/usr/bin/outrider", "status", "--live"], interval: 10s, timeout: 10s, retries: 3, start_period: 30s}
-    # No depends_on: each of the three waits for the others by itself, in any order.
+    # No depends_on: Traefik, HAProxy and Outrider may start in any order.
 
   docker-filter:
     <<: *service
@@ -99,7 +99,7 @@ services:
     image: docker.io/library/haproxy:3.2.26
     network_mode: none
     read_only: true
-    # Docker's socket is root's. The filter's own socket is for root, as which Traefik runs, and for Outrider's group.
+    # The filter runs as root to open Docker's socket. Traefik opens the filter's socket as root, and Outrider by the group 65532.
     user: "0:65532"
     command: ["haproxy", "-f", "/etc/haproxy/haproxy.cfg"]
     volumes:
@@ -120,9 +120,9 @@ services:
     network_mode: host
     read_only: true
     user: "999:999"
-    # Of those who may read the password, for the health check.
+    # The health check needs this group to read the password.
     group_add: ["65532"]
-    # A configuration that Redis itself rewrites when its role changes: hence among the state.
+    # redis.conf is in the state directory, because Redis rewrites it when its role changes.
     command: ["redis-server", "/data/redis.conf"]
     secrets: [redis_password]
     volumes:
@@ -133,7 +133,7 @@ services:
       timeout: 3s
       retries: 3
       start_period: 30s
-    # For its last snapshot.
+    # Gives Redis time to write its last snapshot.
     stop_grace_period: 60s
 
   sentinel:
@@ -147,7 +147,7 @@ services:
     volumes:
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/sentinel", target: /data, bind: {create_host_path: false}}
     healthcheck:
-      # One that wants a password, which then is the user's own, is well too.
+      # NOAUTH counts as healthy, because the owner may have given the Sentinel a password.
       test: ["CMD-SHELL", "redis-cli -h ${NODE_ADDRESS:?is in node.env} -p 26379 ping 2>&1 | grep -qE 'PONG|NOAUTH'"]
       interval: 10s
       timeout: 3s
@@ -182,7 +182,7 @@ services:
     volumes:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/loki", target: /etc/loki, read_only: true, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/loki", target: /loki, bind: {create_host_path: false}}
-    # The image has no other program than Loki.
+    # Loki runs its own health check, because the image has no other program.
     healthcheck:
       test: ["CMD", "/usr/bin/loki", "-health", "-health.url=http://${LOKI_HOST:-127.0.0.1}:3100/ready"]
       interval: 15s
@@ -195,7 +195,7 @@ services:
     profiles: [observability]
     image: docker.io/grafana/alloy:v1.19.2
     network_mode: host
-    # Whoever holds Docker's socket holds the host: see docs/security.md. It is what names the containers of the log lines.
+    # Alloy needs Docker's socket to name the container of each log line. That socket gives control of the host: see docs/security.md.
     user: "0:0"
     # The image's /var/lib/alloy is 473:473 with mode 770, which root cannot enter without capabilities. So the data are at /alloy.
     command: ["run", "--disable-reporting", "--server.http.listen-addr=127.0.0.1:12345", "--storage.path=/alloy", "/etc/alloy/outrider.alloy"]

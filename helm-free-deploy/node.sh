@@ -68,18 +68,18 @@ esac
 [ -r "$ENV_FILE" ] || die "this host is no node yet: sudo $HERE/bootstrap.sh makes it the first one"
 settle "$ENV_FILE" no
 COMPOSE_ENV=${SETTINGS[BOLABADEN_ETC]}/.env
-# bootstrap.sh would else upgrade this node on the way, without a drain.
+# Without this check, the sync would run bootstrap.sh, which would upgrade this node without a drain.
 is_built || die "${SETTINGS[NODE]} does not run the version in $HERE yet: first run there: sudo $HERE/upgrade.sh"
 WORK=$(mktemp -d)
 trap 'close_connections; rm -rf "$WORK"' EXIT
-# The signal may come while a step's output goes into a file.
+# Keep the original stderr for the trap: a signal may arrive while a step's output is redirected to a file.
 exec 8>&2
 trap 'say "stopped half-way: run this again, and it finishes what it began" >&8; exit 130' INT TERM
 
 if [ "$ACTION" = sync ]; then
     sync_here "$AWAITED" "$SENTINELS"
 else
-    # On the directory, so that no file is left for it. ssh's connections must not inherit it.
+    # Lock the directory itself, so that no lock file is left behind. ssh's connections must not inherit this descriptor.
     exec 9<"${SETTINGS[BOLABADEN_ETC]}"
     flock -n 9 || die "another 'outrider node' runs on this host; wait for its end"
     check_fleet

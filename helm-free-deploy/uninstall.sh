@@ -34,7 +34,7 @@ done
 settle "$ENV_FILE" no
 ETC=${SETTINGS[BOLABADEN_ETC]} STATE=${SETTINGS[BOLABADEN_STATE]}
 KEPT=$STATE/kept-$(date +%Y%m%d-%H%M%S)
-# Only these go, because BOLABADEN_STATE may be a directory that has other things too.
+# Only these entries are removed, because BOLABADEN_STATE may hold other files too.
 DATA=(redis prometheus loki grafana)
 WORKING=(traefik haproxy-run outrider sentinel alloy docker-filter made bundle.next .unfinished)
 
@@ -69,14 +69,14 @@ put_aside() {
     install -d -m 700 "$KEPT" "$KEPT/etc"
     tar -C "$ETC" -c --exclude=./secrets/{peers_token,redis_password,cf_api_token,api_token} --exclude='./traefik/dynamic/outrider-*' \
         --exclude=./traefik/dynamic/bolabaden.yaml --exclude=./haproxy/conf.d/'outrider*' . | tar -C "$KEPT/etc" -xp
-    # It has the fleet's password.
+    # redis.conf is not kept, because it contains the fleet's Redis password.
     rm -f "$STATE/redis/redis.conf"
     for name in "${DATA[@]}"; do
         if [ -n "$(ls -A "$STATE/$name" 2>/dev/null)" ]; then mv "$STATE/$name" "$KEPT/"; fi
     done
 }
 
-# node.env and the command go last, so that an interrupted run can be repeated.
+# node.env and the `outrider` command are removed last, so that an interrupted run can be repeated.
 remove_files() {
     local name
     for name in "${DATA[@]}" "${WORKING[@]}"; do rm -rf "${STATE:?}/$name"; done

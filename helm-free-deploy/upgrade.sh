@@ -47,7 +47,7 @@ done
 settle "$ENV_FILE" no
 NODE=${SETTINGS[NODE]}
 
-# Says a command as somebody would type it, and runs it unless this is a dry run.
+# Prints a command as an operator would type it, and runs it unless this is a dry run.
 run() { # SAID COMMAND...
     say "\$ $1"
     if [ $DRY = no ]; then "${@:2}"; fi
@@ -55,7 +55,7 @@ run() { # SAID COMMAND...
 
 outrider() { run "outrider $*" outrider_here "$@"; }
 
-# What is out on all nodes: this node, or nothing.
+# This node's name while it is drained; empty otherwise.
 DRAINED=''
 report() {
     local exit=$?
@@ -81,7 +81,7 @@ agree_to_go_on() { # WHY
     if [[ ! $answer =~ ^[yY] ]]; then die "this node is as it was. To go on: sudo $HERE/upgrade.sh --anyway"; fi
 }
 
-# A primary on this node moves first, and sessions end by themselves as far as they do.
+# Drains this node. A Redis primary moves to another node first, and open sessions get a minute to end.
 drain() {
     local move=() exit=0
     look
@@ -103,7 +103,7 @@ drain() {
 }
 
 if [ "$(node_count)" -eq 1 ]; then agree_to_go_on "no other node has all that it serves"; fi
-# What can be looked at, fetched and built while the node still serves.
+# Check, pull and build before the drain, while the node still serves.
 "$HERE/bootstrap.sh" --dry-run --no-input "${IMAGE[@]}" || [ $DRY = yes ] || exit 1
 if has_bundled_containers; then run "docker compose pull" compose pull --policy missing --ignore-buildable; fi
 if runs_outrider; then

@@ -14,7 +14,8 @@ runs_outrider() { has_profile edge || is_beside; }
 # Whether the bundle's compose.yaml has anything to run.
 has_bundled_containers() { [ "${SETTINGS[PROFILES]}" != beside ]; }
 
-# It has the Compose file, what is known of Traefik, and the directory for a Traefik that has none.
+# Prints the directory that holds the Compose file, the stored facts about Traefik, and routes/ for a Traefik that has no directory of
+# dynamic configuration.
 beside_home() { echo "${SETTINGS[BOLABADEN_ETC]}/beside"; }
 
 # NAME IMAGE of each running container that looks like Traefik and is not the bundle's.
@@ -23,14 +24,14 @@ other_traefiks() {
         awk '$3 != "project=bolabaden" && ($2 ~ /(^|\/)traefik([:@]|$)/ || tolower($0) ~ /[ "\/]traefik( -|"$)| --entrypoints\./) { print $1, $2 }'
 }
 
-# A new host on which a Traefik runs keeps that one, unless the owner has named the profiles.
+# Chooses the profile beside on a new host that already runs a Traefik, unless the owner has named the profiles.
 prefer_own_traefik() { # NODE.ENV
     if [ -n "$ROOT" ] || [ -e "$1" ] || [ -n "${GIVEN[PROFILES]:-}${PROFILES:-}" ] || [ -z "$(other_traefiks)" ]; then return; fi
     GIVEN[PROFILES]=beside
     say "a Traefik runs on this host, so Outrider is set up beside it"
 }
 
-# watcher.yaml is written once, for one of the two kinds of node.
+# Refuses a mix of edge and beside, and a switch between them: watcher.yaml is written once, for one of the two.
 check_kind_of_node() {
     local was_beside=no
     if [ -e "$ROOT$(beside_home)/traefik.env" ]; then was_beside=yes; fi
@@ -42,7 +43,7 @@ check_kind_of_node() {
     fi
 }
 
-# Before Outrider's image is there, only Docker's list tells of Traefik, and start_beside checks the rest.
+# The full check needs Outrider's image. Until that exists, only Docker's container list is checked, and start_beside checks the rest.
 check_own_traefik() {
     local found
     if ! is_beside || [ "$FAILED" -gt 0 ]; then return; fi

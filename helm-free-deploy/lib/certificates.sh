@@ -7,17 +7,18 @@ has_resolver() { grep -qs '^certificatesResolvers:' "$(etc_so_far)/traefik/traef
 
 watcher_orders() { grep -qs '^certificates:' "$(etc_so_far)/watcher.yaml"; }
 
-# A node keeps what it has.
+# Prints the default of CERTIFICATES. An existing node keeps the program that orders its certificates now.
 default_orderer() {
     if is_beside || has_resolver || { ! is_new_node && ! watcher_orders; }; then echo traefik; else echo outrider; fi
 }
 
 outrider_orders() { [ "${SETTINGS[CERTIFICATES]}" = outrider ] && ! is_beside; }
 
-# For watcher.yaml.
+# Prints the `certificates:` line for watcher.yaml.
 certificates_line() { echo "certificates: {email: \"${SETTINGS[ACME_EMAIL]}\", directory: \"${SETTINGS[ACME_CA]}\"$(with_ca_file)}"; }
 
-# Takes the resolver out of Traefik's static configuration, and the router that uses it out of the dynamic one.
+# If Outrider orders the certificates, this filter removes the ACME resolver from Traefik's static configuration, and the router that uses
+# it from the dynamic one.
 for_orderer() {
     if outrider_orders; then
         sed -e '/^# Certificates by DNS-01/,/^$/d' -e '/^    # Takes no visitors/,/^            sans:/d'
@@ -26,7 +27,7 @@ for_orderer() {
     fi
 }
 
-# Traefik forgets its own certificates with its resolver, so Outrider's have to be there first.
+# Traefik stops serving its own certificates when its resolver is removed, so Outrider's certificates have to exist first.
 check_orderer() {
     local etc
     etc=$(etc_so_far)

@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# Whether this host can be a node. Each check says what it found; one that fails says what mends it. Sourced by bootstrap.sh.
-# No grep -q behind a pipe: it leaves at the first hit, the program before it dies of that, and with pipefail the hit counts as none.
+# Checks whether this host can be a node. Each check prints its finding, and a remedy if it fails. Sourced by bootstrap.sh.
+# Never pipe into grep -q: it exits at the first match, the writer dies of SIGPIPE, and pipefail turns the match into a failure.
 
-# The first whose `pull` leaves alone what is there.
+# The first version of Compose whose `pull` can skip the images that the host already has.
 OLDEST_COMPOSE=2.22
 
 check_host() {
@@ -14,7 +14,7 @@ check_host() {
     check_firewall
 }
 
-# The first of these packages that apt here knows, else where to read.
+# Prints the command that installs the first of these packages that apt knows. If apt knows none, prints the URL.
 packages_or() { # URL PACKAGE...
     local url=$1 package
     shift
@@ -31,7 +31,7 @@ is_at_least() { # OLDEST VERSION
     [ "$(printf '%s\n' "$1" "${2#v}" | sort -V | head -n 1)" = "$1" ]
 }
 
-# With --check the image is yet to come from another node.
+# Succeeds if this run has to build Outrider's image. With --check it does not: the image will come from another node.
 builds_here() { [ "$ONLY_CHECK" = no ] && runs_outrider && ! is_published && ! is_built; }
 
 check_docker() {
@@ -93,7 +93,7 @@ check_ports() {
 
 check_port() { # ADDRESS PORT SERVICE
     local holder
-    # Another address of the same port is no matter, unless one of the two is every address.
+    # A listener on the same port conflicts only if it has the same address, or if either address is the wildcard.
     holder=$(ss -Hltnp "sport = :$2" | awk -v wanted="$1" '
         { address = $4; sub(/:[0-9]+$/, "", address); gsub(/[][]/, "", address); sub(/%.*/, "", address) }
         !found && (wanted == "*" || address == wanted || address == "*" || address == "0.0.0.0" || address == "::") { print $4, $6; found = 1 }')
@@ -102,7 +102,7 @@ check_port() { # ADDRESS PORT SERVICE
     fi
 }
 
-# Whether the service itself holds the port. Only root is told who does; to others a service that runs holds its own.
+# Succeeds if the service itself holds the port. Only root can see the holder; for other users, a running service counts as the holder.
 is_own() { # HOLDER SERVICE
     local pid container
     pid=$(pid_of "$1")
@@ -116,7 +116,7 @@ is_own() { # HOLDER SERVICE
 
 pid_of() { sed -n 's/.*pid=\([0-9]*\).*/\1/p' <<<"$1"; } # HOLDER
 
-# How to end what holds a port: a container, a service of systemd, or a program.
+# Prints the command that stops the port's holder: a container, a systemd service or a process.
 stop_command() { # PORT HOLDER
     local pid container unit
     pid=$(pid_of "$2")

@@ -1,13 +1,13 @@
 # shellcheck shell=bash
-# Images and containers: what compose would do, and doing it. Sourced by bootstrap.sh and upgrade.sh.
+# Plans and applies the changes to images and containers. Sourced by all scripts of the bundle.
 
-# What somebody has set for other projects.
+# Ignore Compose settings that the user has exported for other projects.
 unset COMPOSE_FILE COMPOSE_PROFILES COMPOSE_PROJECT_NAME
 
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/images.sh"
 
-# What docker compose in this directory reads: helm-free-deploy/.env is a link to it.
+# Prints the .env file for docker compose. helm-free-deploy/.env is a link to that file.
 compose_env() {
     local key file files=compose.yaml
     for file in "$HERE/compose.override.yaml" "$ROOT${SETTINGS[BOLABADEN_ETC]}/compose.override.yaml"; do
@@ -36,8 +36,8 @@ link_compose_env() {
     fi
 }
 
-# The bundle's containers as they were when last looked at, the newest first: ID SERVICE STATE HASH IMAGE NAME, and Docker's words about
-# it. One question for all, since each takes a busy host a second.
+# The bundle's containers at the last call of `look`, newest first: ID SERVICE STATE HASH IMAGE NAME STATUS. The list is cached, because
+# each call of Docker takes a second on a busy host.
 SEEN=''
 look() {
     SEEN=$(labelled com.docker.compose.project=bolabaden; if is_beside; then labelled "$BESIDE_LABEL"; fi)
@@ -53,7 +53,7 @@ containers_of() { # SERVICE [STATE]
     awk -v service="$1" -v state="${2:-}" '$2 == service && (state == "" || $3 == state) { print $1 }' <<<"$SEEN"
 }
 
-# The one that serves: where a run was interrupted, there may be another one beside it, newer and not ready, or older and stopping.
+# Prints the id of the container that serves. An interrupted run may have left a second one: newer and not ready, or older and stopping.
 container_of() { # SERVICE
     awk -v service="$1" '
         $2 != service { next }
@@ -90,7 +90,7 @@ property() { # CONTAINER FORMAT
     docker inspect -f "$2" "${1:-none}" 2>/dev/null || true
 }
 
-# What is to be done with each service's container: start, replace or leave it.
+# The planned action for each service's container: start, replace, restart, reload or leave.
 declare -A PLANNED=()
 SERVICES=()
 plan_containers() {
@@ -102,7 +102,7 @@ plan_containers() {
         container=$(container_of "$service")
         if [ -z "$container" ]; then
             PLANNED[$service]=start
-        # Docker names the image by its number once the name is another one's.
+        # Docker shows the image's id in place of its tag once the tag has moved to another image.
         elif [ "$(seen "$container" 4)" != "$hash" ] || [[ $(seen "$container" 5) =~ ^(sha256:)?[0-9a-f]{12,}$ ]]; then
             PLANNED[$service]=replace
         elif running_here "$service"; then
@@ -114,7 +114,7 @@ plan_containers() {
     if [ "${PLANNED[outrider]:-}" = leave ] && ! is_built; then PLANNED[outrider]=replace; fi
 }
 
-# Compose lets run what PROFILES has no more, and so does this: somebody may have started it by hand.
+# Warns of running containers that PROFILES does not include. Like Compose, it leaves them running: the owner may have started them.
 advise_on_containers() {
     local service state name
     while read -r _ service state _ _ name _; do
@@ -124,7 +124,7 @@ advise_on_containers() {
     done <<<"$SEEN"
 }
 
-# The services that this is to be done with; the user's own too.
+# Prints the services for which ACTION is planned, including the owner's services from compose.override.yaml.
 planned() { # ACTION
     local service found=()
     for service in "${SERVICES[@]}"; do
@@ -133,7 +133,7 @@ planned() { # ACTION
     echo "${found[*]}"
 }
 
-# What reads its configuration only at the start or when told, and goes on running.
+# Plans a restart or reload for each running service whose files have changed, if it does not reread them by itself.
 plan_reloads() {
     local etc=${SETTINGS[BOLABADEN_ETC]} service
     for service in "${!PLANNED[@]}"; do
@@ -149,29 +149,29 @@ plan_reloads() {
     done
 }
 
-# Never by `docker kill` or `compose kill`: Docker takes a container that it sent any signal for stopped by hand, and does not start it
-# again after a crash.
+# Sends the reload signal from inside the container. Never use `docker kill` or `compose kill`: after any signal, Docker counts the
+# container as stopped by hand, and does not restart it after a crash.
 reload() { # SERVICE
     local signal=HUP
     if [ "$1" = haproxy ]; then signal=USR2; fi
     compose exec -T "$1" sh -c "kill -$signal 1"
 }
 
-# A new proxy listens beside the old one before that one stops, so that nobody is refused. The Traefik of an older compose.yaml lets no
-# other one to its ports, and has to go first.
+# Replaces a proxy. The new container listens before the old one stops, so that no client is refused. The Traefik of an older compose.yaml
+# does not share its ports, and has to stop first.
 roll() { # SERVICE
     local old new pid
     old=$(container_of "$1")
     pid=$(property "$old" '{{.State.Pid}}')
     if [ "$1" = traefik ]; then
-        # Visitors stay with the old one until the new one is ready. Whether it is, it has to say itself.
+        # Visitors stay with the old Traefik until the new one is ready. The health check on port 8082 has to reach the new one.
         prefer_listener 0 "$pid" 80 443
         prefer_listener 1 "$pid" 8082
     fi
     compose up -d --no-deps --no-recreate --scale "$1=2" "$1"
     look
     new=$(containers_of "$1" | head -n 1)
-    # In a network of its own, which somebody's compose.override.yaml may give it, a second one cannot publish the same ports.
+    # compose.override.yaml may take the proxy off the host's network. A second container then cannot publish the same ports.
     if [ "$new" != "$old" ] && [ "$(seen "$new" 3)" = created ]; then
         docker rm "$new" >/dev/null
         new=$old
@@ -208,14 +208,14 @@ wait_for_health() { # CONTAINER
     return 1
 }
 
-# Ends all others, and gives this one the usual name.
+# Removes the service's other containers, and renames this one to bolabaden-SERVICE-1.
 keep_only() { # SERVICE CONTAINER
     local running container
     running=$(containers_of "$1" running)
     if [ "$1" = traefik ] && [ "$(wc -w <<<"$running")" -gt 1 ]; then
-        # Those that are listed after it are older, and have listened longer.
+        # The containers listed after this one are older, so their count is this one's listener number.
         prefer_listener "$(sed "0,/$2/d" <<<"$running" | wc -w)" "$(property "$2" '{{.State.Pid}}')" 80 443
-        # Who has just come to another one still sends the first request.
+        # Give clients that have just connected to another container time to send their first request.
         sleep 1
     fi
     for container in $(containers_of "$1"); do
@@ -228,7 +228,8 @@ keep_only() { # SERVICE CONTAINER
     if [[ $(seen "$2" 6) =~ ^bolabaden-$1-([2-9]|[0-9]{2,})$ ]]; then docker rename "$2" "bolabaden-$1-1"; fi
 }
 
-# Compose gives up at once on a container that counts as unhealthy, as one does whose checks were late while the host built an image.
+# Retries `compose up`, which fails at once on an unhealthy container. A container may be unhealthy only because its health checks timed out
+# while the host built an image.
 up_until_healthy() {
     local until=$((SECONDS + 180))
     while ! compose up -d --remove-orphans --wait --wait-timeout $((until - SECONDS)); do
@@ -239,7 +240,7 @@ up_until_healthy() {
     done
 }
 
-# Whatever fails here is said here: its caller asks for the outcome, and bash then goes on after an error.
+# This function has to check and report each failure itself: the caller tests its status, which turns off `set -e`.
 start_containers() {
     local service before=$FAILED
     if runs_outrider && ! is_built && ! build_images; then
@@ -250,7 +251,7 @@ start_containers() {
     if ! has_bundled_containers; then return; fi
     look
     for service in traefik haproxy; do
-        # An interrupted run may have left others beside the one that serves.
+        # An interrupted run may have left extra containers of this service.
         if running_here "$service"; then keep_only "$service" "$(container_of "$service")" || return 1; fi
         if [[ ${PLANNED[$service]:-} =~ ^re(place|start)$ ]] && running_here "$service"; then roll "$service" || return 1; fi
     done

@@ -10,7 +10,7 @@ watcher_has() { grep -qsE "$1" "$(etc_so_far)/watcher.yaml"; } # PATTERN
 
 default_discovery() { if is_new_node || watcher_has "$FILTERED_DOCKER"; then echo yes; else echo no; fi; }
 
-# A new host that has a services.yaml already, or another method in distribution.yaml, gets its registry by its owner's means.
+# Prints the default of REGISTRY. A new host gets `own` if it already has a services.yaml, or another method in distribution.yaml.
 default_registry() {
     local etc
     etc=$(etc_so_far)
@@ -71,10 +71,10 @@ check_features() {
 
 PEERS_LINE='peers: {token_file: /etc/bolabaden/secrets/peers_token}'
 
-# The key for a private certificate authority, after a comma; nothing without one.
+# Prints ", ca_file: ca.pem" if the node uses a private certificate authority.
 with_ca_file() { if [ -n "${CA_FILE:-}" ] || [ -e "$(etc_so_far)/ca.pem" ]; then echo ", ca_file: ca.pem"; fi; }
 
-# A host behind NAT does not have its public address, and asks for it.
+# Prints the address for the DNS record. The default is to ask echo services, because a host behind NAT cannot see its public address.
 record_address() {
     if [ -n "${SETTINGS[PUBLIC_ADDRESS]}" ]; then
         echo "\"${SETTINGS[PUBLIC_ADDRESS]}\""
@@ -106,7 +106,7 @@ END
     fi
 }
 
-# Keeps the lines of a template that begin with #discovery, without that word, or drops them; and the other way round for #no-discovery.
+# Filters a template. With discovery, uncomments the #discovery lines and drops the #no-discovery lines; without it, the reverse.
 for_discovery() {
     if discovers; then sed '/^#no-discovery /d; s/^#discovery //'; else sed '/^#discovery /d; s/^#no-discovery //'; fi
 }

@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# Files and directories that are made or put right only where they differ. With WRITE=no the same calls only find out what they would
-# do. Sourced by bootstrap.sh.
+# Creates or corrects files and directories, only where they differ. With WRITE=no the functions only record what they would change. Sourced
+# by all scripts of the bundle.
 
-# What is piped into a function counts its changes here, not in a shell of its own.
+# Run the last command of a pipeline in this shell, so that `... | put` can update CHANGES and TOUCHED.
 shopt -s lastpipe
 
 ROOT='' WRITE=no
@@ -13,7 +13,7 @@ writing() { [ $WRITE = yes ]; }
 
 changed() { CHANGES+=("$1"); }
 
-# Looks at what a link leads to, because the owner may keep a file or the data elsewhere.
+# Corrects a path's mode and owner. It follows links, because the node's owner may keep a file or the data elsewhere.
 rights() { # MODE OWNER PATH
     local present
     present=$(stat -L -c '%a %u:%g' "$3")
@@ -32,7 +32,7 @@ directory() { # MODE OWNER PATH
         changed "$ROOT$3"
         if ! writing; then return; fi
         mkdir -p "$ROOT$3"
-        # No change of its own: it is part of making it. The owner first: a change of owner clears the bit that hands the group on.
+        # A new directory's owner and mode are not listed as separate changes. chown comes first, because it can clear the setgid bit.
         if [ $EUID -eq 0 ]; then chown "$2" "$ROOT$3"; fi
         chmod "$1" "$ROOT$3"
         return
@@ -63,7 +63,7 @@ put() { # MODE OWNER PATH
     fi
 }
 
-# The same for what becomes somebody else's once it is there.
+# Like put, but keeps the content of an existing file, which the owner or a program may have changed.
 put_once() { # MODE OWNER PATH
     if [ -e "$ROOT$3" ]; then
         cat >/dev/null
@@ -73,7 +73,8 @@ put_once() { # MODE OWNER PATH
     fi
 }
 
-# What was written and nobody has taken over yet. A run that ends in the middle leaves this list to the next one.
+# Prints the path of the list of written files that the containers have not loaded yet. After an interrupted run, the next run reads the
+# list to know what to reload.
 unfinished() { echo "$ROOT${SETTINGS[BOLABADEN_STATE]}/.unfinished"; }
 
 remember_unfinished() {

@@ -1,9 +1,10 @@
 # shellcheck shell=bash
-# What is made outside the node's own directories: a kernel setting and the command `outrider`. Sourced by bootstrap.sh.
+# Files outside the node's own directories: a kernel setting and the command `outrider`. Sourced by bootstrap.sh and uninstall.sh.
 
 COMMAND=/usr/local/bin/outrider
 
-# Containers that publish at the private address, and the proxies, start although that address comes up after Docker.
+# Prints the name of the sysctl that lets the proxies and other containers bind the private address before it is up. That address may come
+# up later than Docker.
 nonlocal_bind() {
     local version=4
     if [[ ${SETTINGS[NODE_ADDRESS]} == *:* ]]; then version=6; fi

@@ -8,7 +8,7 @@ has_image() { docker image inspect "$1" >/dev/null 2>&1; }
 # The image that compose.yaml runs.
 edge_image() { sed -n 's/^ *image: \(outrider-edge:.*\)/\1/p' "$HERE/compose.yaml"; }
 
-# The image with the executable, which compose.yaml names for the build of its own.
+# Prints the image that has only Outrider. compose.yaml builds the edge image from it.
 base_image() { sed -n 's/.*OUTRIDER: "\([^"]*\)".*/\1/p' "$HERE/compose.yaml"; }
 
 is_published() { [ -n "${SETTINGS[OUTRIDER_IMAGE]}" ]; }
@@ -40,7 +40,7 @@ check_sources() {
 # The two bytes of an ELF header that tell amd64 from arm64.
 processor_of() { od -An -j 18 -N 2 "$1"; }
 
-# Whether target/ has that build, for this processor and newer than all sources.
+# Succeeds if target/ has the build that OUTRIDER_BUILD names, for this processor and newer than all sources.
 is_prebuilt() {
     local source=$HERE/.. built
     if [ "${SETTINGS[OUTRIDER_BUILD]}" = jvm ]; then
@@ -61,7 +61,7 @@ how_to_get_image() {
     fi
 }
 
-# The label comes last: it says that the image is complete.
+# Pulls or builds Outrider's image. A build gets its label last, so that an interrupted build does not count as complete.
 build_images() {
     local target=() source=$HERE/.. published=${SETTINGS[OUTRIDER_IMAGE]}
     if is_published; then

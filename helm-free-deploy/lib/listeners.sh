@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # Which of two programs at one port (SO_REUSEPORT) gets the new connections. Sourced by bootstrap.sh.
 
-# By itself Linux gives them to both in turns: to the new one before it has read its files, and to the old one until the moment it
-# closes, when Traefik drops whoever has just come. A filter of one instruction decides instead: NUMBER 0 is the one that has listened
-# longest, 1 the next. While there is none of that number, all is as without the filter; and so it is without Perl, and on kernels
-# before 5.6. PID is one of the two.
+# By default Linux spreads connections over both processes. The new Traefik then gets some before it has read its files, and the old one
+# drops those that arrive just before it closes. This function attaches a BPF filter that picks one listener: NUMBER 0 is the oldest, 1 the
+# next. PID is either of the two processes. Linux keeps its default while no listener has that number, and also without Perl or on a kernel
+# before 5.6.
 prefer_listener() { # NUMBER PID PORT...
     local port fd
     for port in "${@:3}"; do

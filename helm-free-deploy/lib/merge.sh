@@ -2,7 +2,8 @@
 # Files that both bootstrap.sh and the node's owner write. bootstrap.sh keeps a copy of what it has made, and carries the owner's changes
 # over to the next version by a three-way merge. Sourced by bootstrap.sh.
 
-# The lines with the nodes' addresses are merged as one word, so that a new node never conflicts with a line beside them.
+# The lines with the nodes' addresses are folded into one placeholder for the merge, so that a new node never conflicts with an edit of a
+# neighbouring line.
 NODE_MARK='# a node, kept by bootstrap.sh'
 
 fold_nodes() {
@@ -18,7 +19,7 @@ unfold_nodes() {
           for (i = 1; i <= count; i++) { sub(/.*=/, "", node[i]); print indent "- \"" node[i] "\"  " mark } }'
 }
 
-# What an earlier release made of that template: the version that is nearest to the node's file.
+# Prints the merge base for a node that has no stored copy: the version of the template, released or current, closest to the node's file.
 made_by_release() { # TEMPLATE FILE
     local candidate best=$1 distance least
     least=$(fill "$1" | for_discovery | { diff - "$2" || true; } | wc -l)
@@ -30,7 +31,8 @@ made_by_release() { # TEMPLATE FILE
     fill "$best" | for_discovery
 }
 
-# Standard input is the new version. The checksum changes with the owner's edits too, so that the program is told of them.
+# Merges the new version on standard input into the file. The stored checksum covers the owner's edits too, so that they also cause a reload
+# or restart.
 put_merged() { # TEMPLATE PATH
     local file=$ROOT$2 made=${SETTINGS[BOLABADEN_STATE]}/made/${2##*/} work
     work=$(mktemp -d)

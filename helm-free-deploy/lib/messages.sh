@@ -13,7 +13,7 @@ die() {
     exit 2
 }
 
-# A check that failed. WHAT is wrong, and the command that mends it, ready to be copied.
+# Reports and counts a failed check. WHAT is the problem; REMEDY is the command that fixes it, ready to be copied.
 fail() { # WHAT REMEDY
     echo "$PROGRAM: FAILED: $1" >&2
     echo "    to mend it: $2" >&2

@@ -11,14 +11,14 @@ make_directories() {
     # Outrider writes into these two, and each proxy reads by its group. The files may have hashes and keys, so no other user gets in.
     directory 0750 65532:0 "$etc/traefik/dynamic"
     directory 0750 65532:99 "$etc/haproxy/conf.d"
-    # The registry, where it travels between the nodes.
+    # Holds the registry if the nodes replicate it (REGISTRY=peers).
     directory 0755 65532:65532 "$etc/registry"
     directory 0755 0:0 "$state"
     directory 0755 0:0 "$state/made"
     # The socket by which Traefik and Outrider read Docker.
     directory 0750 0:65532 "$state/docker-filter"
     directory 0700 0:0 "$state/traefik"
-    # HAProxy's sockets: its own user's, and the group hands on.
+    # Holds HAProxy's sockets. HAProxy's user owns it, and the setgid bit gives the sockets its group.
     directory 2770 99:99 "$state/haproxy-run"
     directory 0750 65532:65532 "$state/outrider"
     directory 0750 999:999 "$state/redis"
@@ -29,7 +29,7 @@ make_directories() {
     directory 0750 472:472 "$state/grafana"
 }
 
-# With quotes around each value: without them, bash 5.2 puts the @KEY@ itself in place of an & in it.
+# Each replacement is quoted: otherwise bash 5.2 expands an & in the value to the matched @KEY@.
 fill() { # TEMPLATE: its @KEY@s replaced
     local text key
     text=$(<"$HERE/$1")
@@ -43,12 +43,12 @@ fill() { # TEMPLATE: its @KEY@s replaced
 
 bind_address() { before_port "${SETTINGS[NODE_ADDRESS]}"; }
 
-# As it stands between quotes.
+# Prints the password, escaped for use between double quotes.
 redis_password() { secret redis_password | sed 's/[\\"]/\\&/g'; }
 
 min_replicas() { echo $(($(node_count) > 1)); }
 
-# For trying out several nodes on one machine: services.yaml then has nothing but such addresses.
+# Prints true if a node has a loopback address, as in a trial of several nodes on one machine.
 use_loopback() {
     if [[ " ${SETTINGS[NODES]}" =~ =(127\.|::1( |$)) ]]; then echo true; else echo false; fi
 }
@@ -83,7 +83,7 @@ targets() {
     done
 }
 
-# Traefik's, for those who ask for a name that it has no other for.
+# Prints a key and a self-signed certificate, which Traefik serves for names that have no other certificate.
 default_certificate() {
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - -out - -days 3650 -subj /CN=traefik 2>/dev/null
 }

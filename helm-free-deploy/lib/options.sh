@@ -18,7 +18,7 @@ take_option() { # OPTION [VALUE]
     GIVEN[$key]=$(words "$value")
 }
 
-# How to give a key that is missing.
+# Prints the command-line option that sets KEY.
 option_of() { # KEY
     local option
     for option in "${!KEY_OF_OPTION[@]}"; do
@@ -26,7 +26,7 @@ option_of() { # KEY
     done
 }
 
-# What follows from other keys, such as the quorum, is left out, so that it goes on following.
+# Prints a new node.env. Most defaults are left out, so that derived values such as the quorum keep following the other keys.
 new_node_env() {
     local key
     echo "# This node; see node.env.example beside bootstrap.sh, which wrote this. After a change run bootstrap.sh."

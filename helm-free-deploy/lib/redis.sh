@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# Redis and its Sentinel. From their first start on they keep their configuration themselves, so that a change of the number of nodes is
-# told to them. Sourced by bootstrap.sh.
+# Redis and its Sentinel. After their first start they rewrite their own configuration files, so a change in the number of nodes is applied
+# with redis-cli. Sourced by bootstrap.sh and node.sh.
 
-# Whether there is anything but the configuration that it begins with.
+# Succeeds if Redis' data directory has any file besides redis.conf.
 redis_has_run() { [ -n "$(find "$ROOT${SETTINGS[BOLABADEN_STATE]}/redis" -mindepth 1 ! -name redis.conf -print -quit 2>/dev/null)" ]; }
 
 make_redis_files() {
@@ -31,7 +31,7 @@ follow_number_of_nodes() {
     if [ -z "$present" ] || [ "$present" = "$quorum" ]; then return; fi
     if [ "$(min_replicas)" = 1 ] && ! await_replica; then
         warn "Redis has no replica yet, so its quorum stays at $present. Run this again when the new node runs"
-        # `outrider node sync` waits for the replica, and has failed without one.
+        # `outrider node sync` sets REPLICA_PATIENCE, and has to fail if no replica came in that time.
         if [ -n "${REPLICA_PATIENCE:-}" ]; then exit 1; fi
         return
     fi
@@ -43,7 +43,8 @@ follow_number_of_nodes() {
 
 sentinel_says() { redis_cli sentinel 26379 sentinel master redis-main | tr -d '\r' | sed -n "/^$1\$/{n;p;}"; } # FIELD
 
-# A primary that wants a replica refuses writes until it has one. `outrider node add` starts the first replica at the same time.
+# Waits for a replica, because a primary with min-replicas-to-write refuses writes until it has one. `outrider node add` starts the first
+# replica while this runs.
 await_replica() {
     local until=$((SECONDS + ${REPLICA_PATIENCE:-0}))
     while [[ ! $(redis_cli redis 6380 info replication) =~ role:slave|state=online ]]; do
@@ -52,7 +53,7 @@ await_replica() {
     done
 }
 
-# A Sentinel counts a node that is gone until it is reset. It then learns the others anew from the primary, so that must be well.
+# A Sentinel counts a removed node until it is reset. It then rediscovers the other nodes through the primary, which must be healthy.
 forget_removed_sentinels() {
     local others=$(($(node_count) - 1)) until=$((SECONDS + 30))
     if [ "$(sentinel_says num-other-sentinels)" -le $others ] && [ "$(sentinel_says num-slaves)" -le $others ]; then return; fi
@@ -67,7 +68,8 @@ forget_removed_sentinels() {
     done
 }
 
-# An older bootstrap.sh wrote a lag of 10 s, for which a primary that was cut off went on taking writes. Any other value is the operator's.
+# An older bootstrap.sh set min-replicas-max-lag to 10, so a primary that was cut off took writes for 10 s. Any other value was set by the
+# operator, and stays.
 shorten_replica_lag() {
     local lag
     lag=$(redis_cli redis 6380 config get min-replicas-max-lag | sed -n 2p | tr -d '\r') || return 0
@@ -77,7 +79,7 @@ shorten_replica_lag() {
     redis_cli redis 6380 config rewrite >/dev/null
 }
 
-# An older bootstrap.sh wrote into node.env what both were for a node alone.
+# An older bootstrap.sh wrote a single node's REDIS_QUORUM and REDIS_PRIMARY into node.env. Warns if they do not fit the fleet.
 advise_on_redis() {
     local majority=$(($(node_count) / 2 + 1)) primary=${SETTINGS[REDIS_PRIMARY]}
     if [ "${SETTINGS[REDIS_QUORUM]}" -lt "$majority" ]; then

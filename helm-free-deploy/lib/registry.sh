@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The beginning of services.yaml, and what this and other files that are written once lack since. Sourced by bootstrap.sh.
+# Writes the first services.yaml, and reports what is missing from the files that are written only once. Sourced by bootstrap.sh.
 
 registry_nodes() { # NODE=ADDRESS...
     local node
@@ -31,7 +31,7 @@ registry() {
     if has_profile redis; then registry_redis; fi
 }
 
-# Once it is there the registry is the user's, with its owner and mode: rsync or Syncthing may write it.
+# An existing registry keeps its content, owner and mode: it is the user's, and rsync or Syncthing may write it.
 make_registry() {
     local etc=${SETTINGS[BOLABADEN_ETC]}
     if ! registry_travels; then
@@ -44,7 +44,7 @@ make_registry() {
     echo "method: peers" | put_once 0644 0:0 "$etc/distribution.yaml"
 }
 
-# The registry of an existing node, with the directory services.d. The originals serve until watcher.yaml names the copy.
+# Copies an existing node's services.yaml and services.d into registry/. Outrider reads the originals until watcher.yaml names the copy.
 copy_registry() {
     local etc=$ROOT${SETTINGS[BOLABADEN_ETC]} foreign
     foreign=$(sed -n '/^include:/,/^[a-z]/{/^include:/p;/^ *-/p}' "$etc/services.yaml" | sed 's/#.*//; s/^include://' |
@@ -77,13 +77,13 @@ link_registry() {
     done
 }
 
-# Whether the files that are the user's have this key.
+# Succeeds if any file of the registry has this YAML key.
 registry_has() { # KEY
     local etc=$ROOT${SETTINGS[BOLABADEN_ETC]}
     grep -rqsE --include='*.yaml' --include='*.yml' "(^|[[:space:]{,])['\"]?${1//./\\.}['\"]?:([[:space:]]|$)" "$etc"/services* "$etc/registry"
 }
 
-# services.yaml is the user's: what it lacks is said, with the lines to write.
+# Prints the lines that services.yaml lacks. The file is the user's, so it is not edited.
 advise_on_registry() {
     local etc=$ROOT${SETTINGS[BOLABADEN_ETC]} node missing=() lines=''
     if [ ! -e "$etc/services.yaml" ] || grep -qsE '^method:[[:space:]]*git' "$etc/distribution.yaml"; then return; fi
@@ -98,7 +98,7 @@ advise_on_registry() {
     sed 's/^/    /' <<<"$lines" >&2
 }
 
-# The same for watcher.yaml, of which older versions wrote less.
+# Prints the lines that watcher.yaml lacks if an older bootstrap.sh wrote it.
 advise_on_watcher() {
     local etc=${SETTINGS[BOLABADEN_ETC]} lines=''
     if [ ! -e "$ROOT$etc/watcher.yaml" ]; then return; fi
@@ -114,7 +114,7 @@ advise_on_watcher() {
     sed 's/^/    /' <<<"$lines"
 }
 
-# watcher.yaml has these keys as they were when it got them.
+# Warns of options that do not reach watcher.yaml, which keeps the values that it was first written with.
 advise_on_options() {
     local key watcher=$ROOT${SETTINGS[BOLABADEN_ETC]}/watcher.yaml keys=()
     if [ ! -e "$watcher" ]; then return; fi
@@ -130,7 +130,7 @@ advise_on_options() {
     fi
 }
 
-# What is written once keeps the address that the node had then.
+# Warns if NODE_ADDRESS has changed: files that are written only once still have the old address.
 advise_on_address() {
     local file files=("${SETTINGS[BOLABADEN_ETC]}/watcher.yaml")
     if has_profile redis; then files+=("${SETTINGS[BOLABADEN_STATE]}"/{redis/redis,sentinel/sentinel}.conf); fi

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# The node's secrets: a file each, which is made once. Sourced by bootstrap.sh.
+# The node's secrets. Each is a file that is created once. Sourced by bootstrap.sh and node.sh.
 
-# In a dry run on a fresh host it is not made yet.
+# Prints a secret, or nothing if its file cannot be read, as in a dry run on a fresh host.
 secret() { # NAME
     local file=$ROOT${SETTINGS[BOLABADEN_ETC]}/secrets/$1
     if [ -r "$file" ]; then head -n 1 "$file"; fi
@@ -32,7 +32,7 @@ know_shared_secrets() { # INPUT
     done
 }
 
-# GIVEN, or on the first node a random one.
+# Prints GIVEN. If that is empty, the first node generates a random secret.
 shared_secret() { # GIVEN
     if [ -n "$1" ]; then
         printf '%s' "$1"
@@ -44,9 +44,9 @@ shared_secret() { # GIVEN
 make_secrets() {
     local secrets=${SETTINGS[BOLABADEN_ETC]}/secrets name
     directory 0751 0:0 "$secrets"
-    # What services.yaml may name: Outrider reads it, nobody but root writes it.
+    # Holds the secrets that services.yaml may refer to. Outrider reads them, and only root writes them.
     directory 0750 0:65532 "$secrets/registry"
-    # A file's group is that of the program that reads it: Outrider 65532, which the health checks of Redis are in too, Grafana 472.
+    # Each file has the group of the program that reads it: 65532 for Outrider and Redis' health check, 472 for Grafana.
     random | put_once 0640 0:65532 "$secrets/api_token"
     random | put_once 0640 0:472 "$secrets/grafana_password"
     if keeps_record; then
@@ -66,7 +66,7 @@ make_secrets() {
     fi
 }
 
-# An empty one, of a line's end at most, is as good as none. Who may not read it may know its size.
+# Like put_once, but replaces a file that is empty or has only a newline. It tests the size, which needs no permission to read the file.
 put_unless_filled() { # MODE OWNER PATH
     if [ -e "$ROOT$3" ] && [ "$(stat -c %s "$ROOT$3")" -gt 1 ]; then put_once "$@"; else put "$@"; fi
 }

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# What this node is: an option first, then node.env, the environment, what the host shows, a question, a default.
-# Sourced by bootstrap.sh and upgrade.sh.
+# This node's settings. Each comes from the first of: an option, node.env, the environment, detection on the host, a prompt, a default.
+# Sourced by all scripts of the bundle.
 
 KEYS=(DOMAIN ACME_EMAIL NODE NODE_ADDRESS NODES ACME_CA PROFILES OUTRIDER_BUILD OUTRIDER_IMAGE REDIS_PRIMARY REDIS_QUORUM LOKI_URL
     TRAEFIK_READ_TIMEOUT BOLABADEN_ETC BOLABADEN_STATE CERTIFICATES DISCOVERY REGISTRY DNS PUBLIC_ADDRESS TRAEFIK_CONTAINER)
@@ -34,13 +34,13 @@ default_of() { # KEY
     esac
 }
 
-# A host's name as a name in the domain.
+# Turns a host name into a node name within DOMAIN.
 node_name() { # HOST NAME
     local name=${1,,}
     if [[ $name == *".${SETTINGS[DOMAIN],,}" ]]; then echo "$name"; else echo "${name%%.*}.${SETTINGS[DOMAIN],,}"; fi
 }
 
-# The host's private addresses but Docker's own. If a VPN has any, they alone count.
+# Prints the host's private IPv4 addresses, except Docker's. If VPN interfaces have any, prints only those.
 private_addresses() {
     { ip -o -4 addr show scope global 2>/dev/null || true; } | awk '
         { sub("/.*", "", $4) }
@@ -50,7 +50,7 @@ private_addresses() {
         END { printf "%s", vpn ? vpn : other }'
 }
 
-# Whether the owner has to give that key, because the host does not show it. With --root the files are for another host.
+# Succeeds if the owner has to give KEY, because it cannot be detected. With --root nothing is detected: the files are for another host.
 must_be_known() { # KEY
     case $1 in
         DOMAIN) return 0 ;;
@@ -103,7 +103,7 @@ pattern_of() { # KEY
     esac
 }
 
-# One blank between words and none around them, whatever was typed.
+# Trims the text, and collapses each run of white space to one blank.
 words() { # TEXT
     local all
     read -r -d '' -a all <<<"$1" || true
@@ -156,12 +156,12 @@ has_profile() { [[ " ${SETTINGS[PROFILES]} " == *" $1 "* ]]; }
 
 node_count() { wc -w <<<"${SETTINGS[NODES]}"; }
 
-# An address as it stands before a port.
+# Formats an address for ADDRESS:PORT: an IPv6 address gets brackets.
 before_port() { # ADDRESS
     if [[ $1 == *:* ]]; then echo "[$1]"; else echo "$1"; fi
 }
 
-# Loki has no login, so it leaves the loopback only on the node to which LOKI_URL sends the log lines.
+# Loki has no login, so it listens on the loopback unless LOKI_URL names this node's private address.
 loki_address() {
     local own=${SETTINGS[NODE_ADDRESS]}
     if [[ ${SETTINGS[LOKI_URL]} == "http://$(before_port "$own"):3100/"* ]]; then echo "$own"; else echo 127.0.0.1; fi
@@ -171,5 +171,5 @@ loki_host() { before_port "$(loki_address)"; }
 
 first_address() { sed 's/ .*//; s/.*=//' <<<"${SETTINGS[NODES]}"; }
 
-# Two secrets are the same on all nodes: made on the first of NODES, copied to the others.
+# peers_token and redis_password are the same on all nodes. The first node of NODES generates them, and the others get copies.
 makes_shared_secrets() { [ "$(first_address)" = "${SETTINGS[NODE_ADDRESS]}" ]; }

@@ -1,6 +1,6 @@
 # promtool test rules outrider.rules.test.yml
 #
-# Each alert fires for what it watches, is over when that is, and does not fire on the near miss that stands beside it.
+# Each alert must fire on its fault, resolve when the fault ends, and stay silent on a near miss.
 rule_files: [outrider.rules.yml]
 evaluation_interval: 30s
 

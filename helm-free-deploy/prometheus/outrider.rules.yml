@@ -1,13 +1,13 @@
 # Alerts on a fleet of Outriders. What each means, what serves meanwhile and what to do: docs/monitoring.md.
 #
-# They expect the job's name to be "outrider" (scrape.yml) and every node to be scraped. In Outrider's metrics `node` is the
-# backend's node; who saw it is `instance`. Rules on metrics that are not there (no sentinels, no DNS, an older version) are
-# silent.
+# The rules expect the job's name to be "outrider" (scrape.yml) and every node to be scraped. In Outrider's metrics `node` is the
+# backend's node, and `instance` is the node that observed it. A rule stays silent if its metrics are absent (no sentinels, no
+# DNS, an older version).
 groups:
   - name: outrider.recording
     rules:
-      # 1 while anybody sees it up. One that is cut off goes on with what it saw before, so it is no witness; nor is one whose
-      # HAProxy is dead, for which nothing is up.
+      # 1 while any node sees the backend up. An isolated node is ignored, because it keeps reporting its last verdicts. So is a
+      # node whose HAProxy is dead, because it reports no backend as up.
       - record: job_service_backend_node:outrider_backend_up:max
         expr: |
           max by (job, service, backend, node) (
@@ -26,7 +26,7 @@ groups:
 
   - name: outrider.services
     rules:
-      # One alert a service; the value is how many nodes have none, and the text names them.
+      # One alert for each service. The value counts the nodes that see no healthy backend, and the text names them.
       - alert: OutriderServiceWithoutHealthyBackend
         expr: |
           count by (job, service) (
@@ -58,7 +58,7 @@ groups:
             {{ $labels.service }} dead.
           runbook: docs/monitoring.md#outriderbackenddowneverywhere
 
-      # Held down by flap damping, or, where that is off, six changes of its verdict in a quarter of an hour.
+      # Fires if flap damping holds the backend down or, without damping, after six changes of its verdict in 15 minutes.
       - alert: OutriderBackendFlapping
         expr: |
           (
@@ -269,7 +269,7 @@ groups:
           description: No change of the files has reached what {{ $labels.instance }} serves for more than a day.
           runbook: docs/monitoring.md#outriderregistryold
 
-      # Outputs are compared each ten seconds, so that what stays broken is counted again and again.
+      # Outputs are compared every ten seconds, so the counter keeps rising while an output stays broken.
       - alert: OutriderOutputNotRendered
         expr: sum by (job, instance, template) (increase(outrider_render_total{result=~"failure|held"}[2m])) > 0
         for: 5m
@@ -319,7 +319,7 @@ groups:
           description: The runtime socket of the HAProxy beside {{ $labels.instance }} does not answer.
           runbook: docs/monitoring.md#outriderhaproxydown
 
-      # One correction is somebody at the socket; three are two who disagree.
+      # One correction is probably a manual change on HAProxy's socket. Three suggest another program that works against Outrider.
       - alert: OutriderHaproxyDrift
         expr: increase(outrider_haproxy_drift_total[15m]) >= 3
         for: 1m
@@ -342,7 +342,7 @@ groups:
 
   - name: outrider.primaries
     rules:
-      # Of all sentinels that this node knows, whatever they watch: a fleet usually has one set of them.
+      # Counts all sentinels that this node knows, whichever primary they watch: a fleet usually has one set of them.
       - alert: OutriderSentinelNoQuorum
         expr: |
           sum by (job, instance) (outrider_sentinel_up)
@@ -355,7 +355,7 @@ groups:
           description: '{{ $labels.instance }} hears {{ $value }} of them: no failover will be followed.'
           runbook: docs/monitoring.md#outridersentinelnoquorum
 
-      # A service with a primary has a series of switches from its start.
+      # The switch counter selects the services with a primary: each has that series from its start.
       - alert: OutriderNoPrimaryOffered
         expr: |
           outrider_sentinel_switches_total{result="offered"}

@@ -1,5 +1,5 @@
-# As scrape.yml, with the nodes in a file that Prometheus reads again whenever it changes: let it come the way services.yaml
-# does.
+# Like scrape.yml, but the nodes are in a separate file that Prometheus rereads when it changes. Distribute that file in the same
+# way as services.yaml.
 global:
   scrape_interval: 5s
   scrape_timeout: 4s

@@ -1,5 +1,5 @@
 # A Prometheus that watches a fleet of Outriders; the parts go into an existing prometheus.yml as they are.
-# The nodes stand in this file; scrape-file-sd.yml has them in one of their own.
+# This file lists the nodes itself; scrape-file-sd.yml reads them from a separate file.
 #
 # Each sidecar has to listen where Prometheus reaches it: api.listen in watcher.yaml, a private address and never a public one.
 global:
@@ -11,8 +11,8 @@ global:
 rule_files: [outrider.rules.yml]
 
 scrape_configs:
-  # The rules and the dashboards know the job by this name. Write `instance` as the node calls itself: the events in Loki
-  # have the same word in their label `node`.
+  # The rules and the dashboards expect this job name. Set `instance` to the node's name, so that it matches the label `node` of
+  # the events in Loki.
   - job_name: outrider
     static_configs:
       - {targets: ["10.8.0.1:9180"], labels: {instance: node1.bolabaden.org}}

@@ -5,14 +5,14 @@
 # The arguments of find for Outrider's files there.
 OUTRIDERS_FILES=(-mindepth 1 -maxdepth 1 -regextype posix-extended -regex '.*/(\.outrider.*|outrider(-(api|hop|passed|acme|orders|certificates))?\.yaml)')
 
-# Has a line MODE PATH for each directory as it was before Outrider came.
+# Prints the path of the file that records each directory's original mode, as lines of MODE PATH.
 former_mode_file() { echo "$ROOT$(beside_home)/former-mode"; }
 
 is_outriders_directory() { [ "$(fact DIRECTORY)" = "$(beside_home)/routes" ] || [ ! -d "$(fact DIRECTORY)" ]; }
 
 group_may_write() { [ $((0$(stat -L -c %a "$1") & 070)) -eq $((070)) ]; } # DIRECTORY
 
-# The group of root, or the one that is named after the directory's owner, has no other members as a rule.
+# Succeeds if the directory's group is root's or its owner's personal group. Such a group usually has no other members.
 has_private_group() { # DIRECTORY
     local user group uid gid
     read -r user group uid gid < <(stat -L -c '%U %G %u %g' "$1")
@@ -41,8 +41,8 @@ open_to_group() { # DIRECTORY
     chmod g+rwx,+t "$1"
 }
 
-# Traefik loads no file of the directory if it may not read one. So Outrider's files have Traefik's group, and the one with the key of the
-# hop is closed to all others. Outrider keeps the mode of a file that is there.
+# If Traefik cannot read one file of the directory, it loads none. So Outrider's files get Traefik's group. outrider.yaml contains the hop's
+# key, so it is created here with mode 0640, which Outrider keeps when it rewrites the file.
 make_traefiks_directory() {
     local path file
     path=$(fact DIRECTORY)
@@ -55,7 +55,7 @@ make_traefiks_directory() {
     done < <(find -H "$ROOT$path" "${OUTRIDERS_FILES[@]}" ! \( -uid 65532 -gid "$(fact GROUP)" \) -print0 2>/dev/null)
 }
 
-# Traefik would go on sending visitors to a HAProxy that is gone.
+# Removes Outrider's files and restores the directory's mode. Otherwise Traefik would keep sending visitors to a HAProxy that is gone.
 leave_directory() { # DIRECTORY
     local mode path
     if [ ! -d "$1" ]; then return; fi

@@ -11,7 +11,8 @@ bind_mount() { # SOURCE TARGET READ_ONLY
         sed 's/\$/$$/g'
 }
 
-# Outrider reads the owner's TLS options there, so it gets the same single files as Traefik.
+# Prints the mounts of Traefik's dynamic directory. Outrider reads the owner's TLS options there, so it also gets the single files that
+# Traefik has mounted into that directory.
 route_mounts() {
     local mount
     bind_mount "$(fact DIRECTORY)" /etc/traefik/dynamic false
@@ -29,14 +30,14 @@ beside_compose_file() {
     printf '%s\n' "${text//@ROUTES@/"$(route_mounts)"}"
 }
 
-# Called by make_files. Before the image is there, Traefik has not been looked at, and start_beside calls this again.
+# Called by make_files. Traefik cannot be inspected until Outrider's image exists, so start_beside calls this again.
 make_beside_files() {
     if [ -n "$ROOT" ]; then FACTS=$(stored_facts); fi
     if [ -z "$FACTS" ]; then return; fi
     directory 0755 0:0 "$(beside_home)"
     make_traefiks_directory
     beside_compose_file | put 0644 0:0 "$(beside_home)/compose.yaml"
-    # start_beside needs the former directory until Outrider has left it.
+    # Stored facts are not replaced yet: start_beside needs them to clean up Traefik's former directory.
     if [ -z "$(stored_facts)" ]; then store_facts; fi
     make_watcher
 }
@@ -51,7 +52,7 @@ keys_of_facts() { # KEY...
     done
 }
 
-# Replaces what the bundle's watcher.yaml says of the bundle's Traefik.
+# With the profile beside, this filter replaces the Traefik settings in watcher.yaml with those of the owner's Traefik.
 for_own_traefik() {
     if ! is_beside; then
         cat
@@ -61,7 +62,8 @@ for_own_traefik() {
     keys_of_facts HTTPS_ENTRYPOINT HTTP_ENTRYPOINT CERT_RESOLVER | sed 's/^, \(.*\)/traefik: {\1}\n/'
 }
 
-# A container in a bridge network does not reach the host's loopback. It reaches Docker's own address from every network.
+# Prints the extra `discovery:` keys of the profile beside. A Traefik in a bridge network cannot reach the host's loopback, so the hop binds
+# the address of docker0, which every Docker network reaches.
 discovery_keys_beside() {
     local address
     if ! is_beside; then return; fi

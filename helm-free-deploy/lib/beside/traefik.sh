@@ -1,14 +1,15 @@
 # shellcheck shell=bash disable=SC2034,SC2119,SC2120 # check-traefik.sh gives options, and reads TRAEFIK_LACKS
 # What `outrider check-traefik` finds out about the owner's Traefik. Sourced by beside.sh.
 
-# FACTS has the command's lines KEY=VALUE, of now or of an earlier run. REPORT has those for the owner, and is empty if Traefik was not seen.
+# FACTS holds the command's KEY=VALUE lines, from this run or an earlier one. REPORT holds its messages for the owner, and is empty if this
+# run has not inspected Traefik.
 FACTS='' REPORT='' TRAEFIK_LACKS=no
 
 fact() { sed -n "s/^$1=//p" <<<"$FACTS"; } # KEY
 
 stored_facts() { cat "$ROOT$(beside_home)/traefik.env" 2>/dev/null || true; }
 
-# The sidecar has only the filter, so the command gets a container of its own with Docker's socket.
+# The sidecar reaches Docker only through docker-filter, so the check runs in its own container with Docker's real socket.
 run_check() { # OPTION...
     local node addresses=${SETTINGS[NODE_ADDRESS]} named=()
     for node in ${SETTINGS[NODES]}; do addresses+=,${node#*=}; done
@@ -29,12 +30,12 @@ look_at_traefik() { # OPTION...
     FACTS+=$'\n'GROUP=$(group_of_traefik)
 }
 
-# As the host numbers it. An entry point may have started Traefik as another user than the container's.
+# Prints the group id of Traefik's process, as the host sees it. An entrypoint script may have switched from the container's user.
 group_of_traefik() {
     docker top "$(fact CONTAINER)" -o pid,gid,comm | awk 'NR == 2 || $3 == "traefik" { group = $2 } END { print group + 0 }'
 }
 
-# A node is kept up to date also while its Traefik is stopped. Returns 1 if nothing is known of Traefik.
+# Inspects Traefik or falls back to the stored facts, so that a node can be updated while Traefik is stopped. Returns 1 without facts.
 know_traefik() {
     if [ -n "$REPORT" ] || { is_built && look_at_traefik; }; then return; fi
     FACTS=$(stored_facts)
@@ -59,7 +60,7 @@ is_included() {
 
 lacks_include() { [ -n "$(traefiks_compose_files)" ] && ! is_included; }
 
-# `outrider node add` shows the lines from this one on.
+# `outrider node add` shows bootstrap.sh's output from this heading on.
 TRAEFIK_HEADING='your Traefik:'
 
 report_traefik() {
@@ -84,7 +85,7 @@ advise_on_own_traefik() {
     if [ -n "$REPORT" ]; then report_traefik; else echo "Traefik was not looked at. When it and Outrider run: sudo outrider check-traefik"; fi
 }
 
-# What bootstrap.sh has said of that node's Traefik.
+# Prints the Traefik report from FILE, which holds the output of bootstrap.sh on the node NAME.
 pass_on_traefik_report() { # NAME FILE
     sed -n "/^bootstrap: $TRAEFIK_HEADING\$/,\$ { s/^bootstrap: $TRAEFIK_HEADING/\nOn $1:/; p; }" "$2"
 }

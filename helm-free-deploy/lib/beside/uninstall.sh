@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# What `outrider uninstall` does beside the owner's Traefik, which has to serve on and to start again afterwards. Sourced by beside.sh.
+# The part of `outrider uninstall` for the profile beside. The owner's Traefik must keep serving, and must still be able to restart. Sourced
+# by beside.sh.
 
 LEFT_BESIDE=()
 
@@ -9,7 +10,7 @@ uninstall_beside() {
     FACTS=$(stored_facts)
     if [ -z "$FACTS" ]; then return; fi
     leave_directory "$(fact DIRECTORY)"
-    # Also where the include is not seen: it may stand in a file that is included itself.
+    # Leave an empty Compose file even if no include of it was found: the include may be in a nested file.
     if [ -n "$(traefiks_compose_files)" ]; then
         printf '%s\n' "# Outrider is uninstalled. Remove the include of this file, and then the file." "services: {}" >"$home/compose.yaml"
         LEFT_BESIDE+=("$home/compose.yaml, which is empty now: remove its include from your Compose file, and then the file")

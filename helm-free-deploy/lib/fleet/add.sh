@@ -35,7 +35,7 @@ meet_host() { # TARGET
     fi
 }
 
-# An option first, then what the host's node.env has, then what the host shows.
+# Decides the new node's settings. An option wins over the host's node.env, which wins over the values detected on the host.
 settle_new_node() { # TARGET
     local key member
     NEW[NODE]=$(node_name "${HOST[name]}") NEW[NODE_ADDRESS]=${HOST[address]} NEW[PROFILES]=$(words "${SETTINGS[PROFILES]/observability/}")
@@ -73,7 +73,7 @@ inherit() {
     fi
 }
 
-# As options of bootstrap.sh.
+# The new node's settings as options of bootstrap.sh.
 NEW_OPTIONS=()
 make_new_options() {
     local key
@@ -83,7 +83,7 @@ make_new_options() {
 check_new_host() { # TARGET
     local member
     pack_bundle
-    # The token itself travels later; the check only wants to know that there is one.
+    # DNS=none, because the check would demand Cloudflare's token, which is copied only later.
     call_on "$1" check_from_bundle "${NEW_OPTIONS[@]}" --set DNS=none <"$WORK/bundle.tgz" 2>&1 | said_by "${NEW[NODE]}" || exit 1
     for member in $(members_but "${SETTINGS[NODE]}" "${NEW[NODE]}"); do
         reach "$member" || warn "ssh does not get to ${member%%=*}: $(why_no_connection)"

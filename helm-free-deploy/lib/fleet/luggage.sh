@@ -4,7 +4,7 @@
 REMOTE_ETC=/etc/bolabaden
 REMOTE_BUNDLE=/var/lib/bolabaden/bundle
 
-# With the sources, so that the host can tell that the image is up to date, and a host with another processor can build its own.
+# Packs the scripts and the sources. The host needs the sources to tell whether its image is current, or to build for another processor.
 pack_bundle() {
     local parts=("${HERE##*/}") part
     for part in pom.xml mvnw .mvn .dockerignore src/main docs; do
@@ -31,7 +31,7 @@ unpack_bundle() { # DIRECTORY
     mv "$1.next" "$1"
 }
 
-# Runs on the host. A file that is there stays: the secrets are the same, and the registry comes from the peers by now.
+# Runs on the host. Existing files are kept: a node already has the same secrets, and gets the registry from its peers.
 unpack_settings() { # DIRECTORY
     mkdir -p "$1"
     incoming=$(mktemp -d "$1/.incoming-XXXXXX")
@@ -75,12 +75,13 @@ microseconds_of() { # COMMAND...
     echo $((${EPOCHREALTIME//[.,]/} - began))
 }
 
-# Docker's own program stands for the programs in an image.
+# The docker executable serves as sample data that compresses like the programs in an image.
 sample() { head -c "$1" "$(command -v docker)"; } # SIZE
 send_sample() { sample "$2" | on "$1" dd of=/dev/null status=none; } # TARGET SIZE
 pack_sample() { sample "$1" | gzip -1; } # SIZE
 
-# Packing pays only if gzip is faster than the link. Both are timed, because a busy host is slow at both. One stalled sample proves nothing.
+# Succeeds if gzip is faster than the link. Both are timed, because a busy host is slow at both. The link has to be slower twice, because a
+# single transfer may stall.
 packing_pays() { # TARGET
     local packing login
     sample 8M >/dev/null

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Who is in the fleet. The registry says so, and each host's node.env and proxies follow it. Sourced by node.sh.
+# The fleet's members. The registry lists them, and each host's node.env and proxies follow that list. Sourced by node.sh.
 
 outrider() { /usr/local/bin/outrider "$@" </dev/null; }
 
@@ -20,7 +20,7 @@ check_fleet() {
         die "$etc/services.yaml does not name this node, expected ${SETTINGS[NODE]} at ${SETTINGS[NODE_ADDRESS]} under nodes"
 }
 
-# Returns 2 if this node's own Outrider does not say.
+# Succeeds if this node sees the peer NAME as up. Returns 2 if this node's own Outrider does not answer.
 is_heard() { # NAME
     local said exit=0
     said=$(outrider peers) || exit=$?
@@ -28,7 +28,7 @@ is_heard() { # NAME
     awk -v name="$1" '$1 == name && $2 == "up" { up = 1 } END { exit !up }' <<<"$said"
 }
 
-# The members but these, as NAME=ADDRESS on a line each.
+# Prints all members except the named ones, one NAME=ADDRESS a line.
 members_but() { # NAME...
     local member
     for member in $MEMBERS; do
@@ -36,8 +36,8 @@ members_but() { # NAME...
     done
 }
 
-# Gives this host's node.env the registry's nodes, and has bootstrap.sh bring the proxies into line. AWAITED is +NAME or -NAME: the
-# registry that has or lacks that node may still be on its way here. With SENTINELS=yes only the Sentinel is looked after.
+# Runs bootstrap.sh with the registry's nodes, which updates node.env and the proxies. The changed registry may not have arrived yet, so
+# this first waits until it has a node (AWAITED is +NAME) or lacks it (-NAME). With SENTINELS=yes only the Sentinel is updated.
 sync_here() { # AWAITED SENTINELS
     local until=$((SECONDS + 30)) members sign
     while members=$(registry_members); do
@@ -53,7 +53,7 @@ sync_here() { # AWAITED SENTINELS
     if has_profile redis && { [ "$2" = yes ] || [ -z "$1" ]; }; then forget_removed_sentinels; fi
 }
 
-# Runs `outrider node sync` with these options on that member, and keeps what it says.
+# Runs `outrider node sync` with these options on that member, and saves the output in $WORK/sync-NAME.
 sync_on() { # NAME=ADDRESS OPTION...
     if [ "${1%%=*}" = "${SETTINGS[NODE]}" ]; then
         "$HERE/node.sh" sync "${@:2}"

@@ -18,7 +18,7 @@ why_unreachable() { # ADDRESS PORT
         echo "it connects, but large packets are lost: lower the MTU of the private network"
 }
 
-# Answers at those ports until standard input ends, in place of the programs that do not run yet. A port that is taken answers itself.
+# Answers on those ports until standard input ends, in place of the programs that do not run yet. Ports already in use are skipped.
 stand_in() { # ADDRESS PORT...
     # shellcheck disable=SC2016 # Perl's
     perl -MIO::Socket::IP -MIO::Select -e '
@@ -52,7 +52,7 @@ unreachable_from() { # TARGET ADDRESS
     on "$1" bash -c "$(declare -f why_unreachable unreachable_ports); unreachable_ports \"\$1\"" - "$2" </dev/null
 }
 
-# A missing link to a third node is no fault: requests go round it.
+# Reports unreachable ports. A missing link to a third node is only a warning, because requests can go through another node.
 judge_link() { # FROM TO ADDRESS NEEDED UNREACHABLE PORTS
     local port why
     while read -r port why && [ -n "$port" ]; do

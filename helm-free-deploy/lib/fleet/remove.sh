@@ -24,7 +24,7 @@ find_member() { # WORD
 
 is_member() { [[ " $MEMBERS" == *" $1="* ]]; } # NAME
 
-# A node whose Outrider is not heard may still serve, so it is drained too; there the drain may fail.
+# A node whose Outrider does not answer may still serve, so it is drained too. A failure of that drain is ignored.
 drain_node() { # NAME ALIVE
     local options=(--kind node --for 1h --reason "$REMOVAL" --wait --timeout 10s) exit=0
     if [ "$FORCE" = yes ] || [ "$2" = no ]; then options+=(--force); fi
@@ -62,7 +62,8 @@ say_how_to_remove() { # NAME ALIVE REACHED
     if [ "$3" = yes ]; then step "uninstall Outrider there; its other containers go on running"; fi
 }
 
-# Runs on the host, which may have become another node since. An add that failed early has left the secrets and no command.
+# Runs on the host, which may have become a different node since it was added. An add that failed early has left the secrets there, but no
+# `outrider` command.
 uninstall_there() { # NAME
     if [ ! -e /etc/bolabaden/node.env ]; then
         rm -rf /etc/bolabaden/secrets/{peers_token,redis_password,cf_api_token,registry} /var/lib/bolabaden/bundle
@@ -83,7 +84,7 @@ check_primary() { # NAME=ADDRESS
     fi
 }
 
-# The drain of a removal would else stay in `status` for an hour, and hold for a node that is added under the same name.
+# Ends the drain that a removal began. Otherwise it would stay in `status` for an hour, and apply to a new node of the same name.
 end_removal_drain() { # NAME
     if [[ $(outrider drains | grep -F "$1 " || true) == *"$REMOVAL"* ]]; then outrider undrain "$1" --kind node >/dev/null || true; fi
 }
@@ -111,13 +112,13 @@ remove_node() { # WORD
         erase_node "$name"
     fi
     begin_syncs "-$name" "${others[@]}"
-    # The last Redis must stop wanting a replica before that replica ends.
+    # The last Redis must drop min-replicas-to-write before its only replica stops, or it would refuse writes.
     if [ ${#others[@]} -eq 1 ]; then await_syncs "has forgotten $name" && SYNCS=(); fi
     if [ $reached = yes ]; then
         call_on "${REACHED[$name]}" uninstall_there "$name" </dev/null 2>&1 | said_by "$name" || fail "$name is not uninstalled, see above" "run this again"
     fi
     await_syncs "has forgotten $name"
-    # One after the other, so that the other Sentinels can still elect a primary.
+    # Reset one Sentinel at a time, so that the others can still elect a primary.
     for member in "${others[@]}"; do
         if has_profile redis && [ "$FAILED" -eq 0 ]; then sync_on "$member" --await "-$name" --sentinel || sync_failed "${member%%=*}"; fi
     done

@@ -8,7 +8,7 @@ ssh_to() { # TARGET WORD...
 
 CONNECTED=()
 
-# Opens the connection, with ssh's questions if there is a terminal. What ssh says of a failure is in $WORK/ssh.
+# Opens the shared connection. ssh may prompt only if there is a terminal. Its error messages go to $WORK/ssh.
 connect() { # TARGET
     local asking=(-o BatchMode=yes)
     if [ -t 0 ]; then asking=(); fi
@@ -24,7 +24,7 @@ close_connections() {
     for target in "${CONNECTED[@]}"; do ssh_to "$target" -O exit &>/dev/null || true; done
 }
 
-# Runs a command there as root. Each word arrives as it is, whatever the login shell.
+# Runs a command on TARGET as root. Each word is quoted, so that it arrives unchanged in any login shell.
 on() { # TARGET WORD...
     local word command=''
     for word in "${@:2}"; do command+=" '${word//\'/\'\\\'\'}'"; done
@@ -32,7 +32,7 @@ on() { # TARGET WORD...
     REMOTE_COMMAND=$command ssh_to "$1" -o BatchMode=yes
 }
 
-# Runs a function of these scripts there.
+# Runs a function of these scripts on TARGET.
 call_on() { # TARGET FUNCTION ARGUMENT...
     on "$1" bash -c "set -euo pipefail; $(declare -f "$2"); $2 \"\$@\"" - "${@:3}"
 }
@@ -42,7 +42,7 @@ targets_file() { echo "${SETTINGS[BOLABADEN_ETC]}/ssh-targets"; }
 
 declare -A REACHED=()
 
-# Connects to a member: as when it was added, else as root at its private address.
+# Connects to a member. Tries the ssh target that it was added with, then root at its private address.
 reach() { # NAME=ADDRESS
     local target
     for target in $(awk -v name="${1%%=*}" '$1 == name { print $2 }' "$(targets_file)" 2>/dev/null) "root@${1#*=}"; do
@@ -56,7 +56,7 @@ reach() { # NAME=ADDRESS
 
 target_of() { echo "${REACHED[${1%%=*}]:-root@${1#*=}}"; } # NAME=ADDRESS
 
-# Without a target the node's line goes.
+# Records the node's ssh target. Without TARGET, removes the node's line.
 note_target() { # NAME [TARGET]
     {
         awk -v name="$1" '$1 != name' "$(targets_file)" 2>/dev/null || true
