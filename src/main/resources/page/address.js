@@ -1,9 +1,9 @@
-// The filter and the open sheet stand in the address, so that it can be sent to a colleague.
+// Keeps the filter and the open sheet in the URL, so that a link shows the same view.
 
-/** What the address says under that name; null: nothing. */
+/** Returns the URL's query parameter of that name, or null. */
 export const asked = (name) => new URLSearchParams(location.search).get(name);
 
-/** Writes these into it, and takes out those that are empty. */
+/** Writes the values into the URL's query, and removes the empty ones. */
 export function remember(values) {
   const query = new URLSearchParams(location.search);
   for (const [name, value] of Object.entries(values)) {

@@ -1,8 +1,8 @@
-// Keeps what is known of the sidecar, and has the parts of the page show it.
+// Holds the state fetched from the sidecar, and has the parts of the page render it.
 //
-// An event says that something happened, not what is now: what it concerns is fetched, events that come close together at
-// once, and a second time a moment later, because a plan follows its verdict by some milliseconds. Beside that everything
-// is fetched every ten seconds, and the verdict every two: what other nodes tell comes without an event.
+// An event does not carry the current state, so it triggers a fetch of its service. Events that come close together share one fetch. The
+// fetch is repeated a moment later, because a plan follows its verdict by some milliseconds. Reports from other nodes cause no event, so
+// everything is also fetched every ten seconds, and the overall verdict every two.
 import * as certificates from "./certificates.js";
 import { markUnseen } from "./condition.js";
 import { attribute, text } from "./dom.js";
@@ -23,9 +23,9 @@ const SOON_MS = 60;
 const AGAIN_MS = 700;
 const REFRESH_MS = 10_000;
 const RETRY_MS = 2_000;
-// What who has no login is answered, or a wrong one.
+// The HTTP statuses for a missing or wrong login.
 const LOGIN = new Set([401, 429]);
-// More services than that are as much as all of them.
+// If more services than this are wanted, all services are fetched.
 const NAMED = 20;
 
 const known = { page: null, drains: [], peers: [], lastSeen: null };
@@ -36,7 +36,7 @@ let timer = 0;
 let due = Infinity;
 let fetching = false;
 
-/** Asks for a service to be fetched soon; null: for everything. */
+/** Schedules a fetch of one service, or of everything if the service is null. */
 function want(service, delay = SOON_MS) {
   if (service === null) all = true;
   else wanted.add(service);
@@ -71,10 +71,10 @@ async function fetchWanted() {
   }
 }
 
-/** Takes what came: everything, or those services alone. */
+/** Stores and renders a response. If names are given, the other services keep their known state. */
 function take(page, names) {
   if (known.page && known.page.version !== page.version) {
-    // Another Outrider came up there, with another page.
+    // The sidecar now runs another version, which may have other scripts.
     location.reload();
     return;
   }
@@ -93,7 +93,7 @@ function take(page, names) {
 
 function show() {
   const { page } = known;
-  // Until now the verdict stood alone, which is painted sooner.
+  // The columns start hidden, because the verdict alone is painted sooner.
   document.querySelector(".columns").hidden = false;
   summary.render(page);
   nodes.render(known, open);
@@ -105,13 +105,13 @@ function show() {
   text(document.getElementById("node"), page.node);
 }
 
-/** Something was changed from here: it shows without waiting for the event that says so. */
+/** Fetches everything without waiting for an event: after the user made a change, or when the verdict differs. */
 function changed() {
   want(null);
   fetchFurther();
 }
 
-/** What the first paint does not wait for. */
+/** Fetches drains, peers, incidents and certificates. The first paint does not wait for them. */
 async function fetchFurther() {
   if (!known.page) return;
   try {
@@ -121,7 +121,7 @@ async function fetchFurther() {
     show();
     certificates.render(await ask("api/v1/certificates"));
   } catch {
-    // Said by what fetches the page's own data; these come with the next round.
+    // fetchWanted reports an unreachable sidecar. The next refresh tries again.
   }
 }
 
@@ -141,7 +141,7 @@ function here() {
   document.body.classList.remove("stale");
 }
 
-/** Nothing comes. @param login because the sidecar wants one */
+/** Shows that a fetch failed, and schedules a retry. @param login true if the sidecar demands a login */
 function away(login) {
   const banner = document.getElementById("away");
   const since = known.lastSeen === null ? "" : ` Last seen at ${clock(known.lastSeen)}; the page shows that state.`;
@@ -160,7 +160,7 @@ function away(login) {
 
 function happened(event) {
   events.add(event);
-  // An event of no service (a registry, a node's drain) may concern all of them.
+  // An event without a service (a registry change, a node's drain) may concern all services.
   const service = event.service ?? null;
   want(service);
   setTimeout(() => want(service), AGAIN_MS);
@@ -173,7 +173,7 @@ async function rememberEvents() {
     events.replace(await ask("api/v1/events?limit=200"));
     if (known.page) files.render(known.page, events.remembered());
   } catch {
-    // As above.
+    // fetchWanted reports an unreachable sidecar.
   }
 }
 

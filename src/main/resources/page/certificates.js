@@ -5,7 +5,7 @@ import { local, time } from "./times.js";
 const section = document.getElementById("certificates");
 let shown = "";
 
-/** Shows them, where something is new. */
+/** Renders the certificates if they have changed. */
 export function render({ certificates, edge }) {
   const key = JSON.stringify([certificates, edge]);
   if (key === shown) return;

@@ -1,6 +1,6 @@
-// What a backend and a service are, in words.
+// The conditions of backends and services, as the page words them.
 
-/** A sign, a word and a kind (which the style sheet colours): the three always come together, so that no colour speaks alone. */
+/** Each condition has a sign, a word and a kind, which the style sheet colours. Colour alone never carries the meaning. */
 export const CONDITIONS = {
   down: { sign: "✕", word: "down", kind: "bad", trouble: 3 },
   trouble: { sign: "!", word: "trouble", kind: "warn", trouble: 2 },
@@ -24,7 +24,7 @@ const OF_BACKEND = {
   downServes: { sign: "!", word: "down, serves", kind: "bad", trouble: 2 },
 };
 
-/** Marks the backends of which a node that is cut off knows nothing new. Returns the page. */
+/** Marks the backends on nodes of unknown condition, as when this node is cut off. Returns the page. */
 export function markUnseen(page) {
   for (const service of page.services) for (const cell of service.backends) cell.unseen = page.node_conditions[cell.node] === "unknown";
   return page;
@@ -51,15 +51,15 @@ export function condition(cell) {
   }
 }
 
-/** How much is wrong with a service: 3 nobody serves it, 2 a backend is down, 1 something is out of the ordinary, 0 nothing. */
+/** Returns a service's severity: 3 the service is down, 2 a backend is down, 1 something is unusual, 0 all is well. */
 export function trouble(service) {
   return Math.max(CONDITIONS[service.condition].trouble, ...service.backends.map((cell) => condition(cell).trouble));
 }
 
 const FAULTS = { connect_timeout: "no connection", response_timeout: "no answer", body_mismatch: "unexpected body" };
 
-/** Why a check failed, in words; a reason that has none here as it is. */
+/** Turns a failed check's reason into words. An unknown reason is returned unchanged. */
 export const fault = (reason) => FAULTS[reason] ?? reason.replace(/^status:/, "answered ");
 
-/** Whether a backend is up: by our own checks, and for its proxy. */
+/** Returns true if Outrider's checks see the backend up and the proxy has not taken it out. */
 export const isUp = (cell) => cell.status === "up" && !cell.out;

@@ -18,7 +18,7 @@ const acts = dialog.querySelector(".acts");
 let subject = null;
 let done = () => {};
 
-/** Begins. @param onDone called when something was changed from here */
+/** Sets up the dialog. @param onDone called after the user has begun or ended a drain */
 export function begin(onDone) {
   done = onDone;
   dialog.querySelector(".close").addEventListener("click", () => dialog.close());
@@ -32,12 +32,12 @@ export function begin(onDone) {
   });
 }
 
-/** Opens what the address names, if it does. */
+/** Opens the sheet that the URL names, if any. */
 export function resume(known) {
   if (asked("service") || asked("node")) open(known, { service: asked("service"), backend: asked("backend"), node: asked("node") });
 }
 
-/** Explains a backend of a service, or else the service, or else the node. */
+/** Opens the sheet of the backend if one is given, else of the service, else of the node. */
 export function open(known, { service, backend, node }) {
   subject = { service, backend, node: service ? null : node };
   remember(subject);

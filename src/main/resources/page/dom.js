@@ -1,6 +1,9 @@
-// The few things that all parts do with the document.
+// DOM helpers for all parts of the page.
 
-/** Makes an element. Properties that begin with "on" are listeners, others attributes; those and children that are null or false are left out. */
+/**
+ * Creates an element. Properties that begin with "on" become listeners, and the others attributes. Properties and children that are null,
+ * undefined or false are left out.
+ */
 export function el(name, properties = {}, ...children) {
   const made = document.createElement(name);
   for (const [key, value] of Object.entries(properties)) {
@@ -12,32 +15,32 @@ export function el(name, properties = {}, ...children) {
   return made;
 }
 
-/** A list of names, each with what follows it; one without a value is left out. */
+/** Builds a definition list from [name, ...value] entries. Entries without a value are left out. */
 export function facts(...entries) {
   const rows = entries.filter((entry) => entry && entry[1] !== undefined && entry[1] !== null && entry[1] !== "");
   return el("dl", {}, rows.flatMap(([name, ...value]) => [el("dt", {}, name), el("dd", {}, value)]));
 }
 
-/** Writes a text where it differs: what is equal costs no layout. */
+/** Sets an element's text only if it differs, to avoid a needless layout. */
 export function text(element, value) {
   if (element.textContent !== value) element.textContent = value;
 }
 
-/** Sets an attribute where it differs; null takes it away. */
+/** Sets an attribute only if it differs. null removes the attribute. */
 export function attribute(element, name, value) {
   if (value === null) element.removeAttribute(name);
   else if (element.getAttribute(name) !== value) element.setAttribute(name, value);
 }
 
-// What is moved in this way keeps its focus, where the browser can.
+// moveBefore keeps the element's focus, but not every browser has it.
 function move(parent, child, before) {
   if (child.parentNode === parent && parent.moveBefore) parent.moveBefore(child, before);
   else parent.insertBefore(child, before);
 }
 
 /**
- * Makes the children of an element those of a list, in its order: what is there by its key stays and is updated, what is
- * new is made, what is gone is removed, and no more is moved than has to be.
+ * Makes an element's children match a list of items, in order. Children are matched by key: existing ones are updated, new ones created,
+ * and the rest removed. As few children as possible are moved.
  */
 export function patch(parent, items, keyOf, make, update) {
   const known = (parent.byKey ??= new Map());
@@ -57,7 +60,7 @@ export function patch(parent, items, keyOf, make, update) {
     if (child === place) {
       place = place.nextElementSibling;
     } else if (place !== null && place.nextElementSibling === child) {
-      // One that went further down: it goes to the end and is met there, and the others stay.
+      // The child at this place belongs further down. Park it at the end, so that the children after it need not move.
       move(parent, place, null);
       place = child.nextElementSibling;
     } else {

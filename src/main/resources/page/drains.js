@@ -11,7 +11,7 @@ const section = document.getElementById("drains");
 const path = ({ target, kind }) => `api/v1/drains/${target.split("/").map(encodeURIComponent).join("/")}?kind=${kind}`;
 const key = ({ target, kind }) => `${kind} ${target}`;
 
-/** Shows the drains in force. @param changed called when one was ended from here */
+/** Shows the drains in force. @param changed called after the user has ended a drain */
 export function render(known, changed) {
   section.hidden = known.drains.length === 0;
   patch(section.querySelector("ul"), known.drains, key, (drain) => {
@@ -21,10 +21,10 @@ export function render(known, changed) {
   }, (item, drain) => text(item.querySelector(".quiet"), about(drain)));
 }
 
-// A long name breaks after its service.
+// Lets a long SERVICE/BACKEND name wrap after the slash.
 const breakable = (target) => target.split("/").flatMap((part, i) => (i === 0 ? [part] : ["/", el("wbr"), part]));
 
-/** How far it is, on all nodes that tell, and when it ends: each after a comma. */
+/** Returns ", N sessions left, ends TIME", without the unknown parts. Sessions are summed over all nodes that report them. */
 export function progress(drain) {
   const told = [drain, ...drain.peers.filter((peer) => peer.up)].filter((one) => one.sessions !== undefined);
   const sessions = told.reduce((sum, one) => sum + one.sessions, 0);
@@ -32,7 +32,7 @@ export function progress(drain) {
 }
 
 function about(drain) {
-  // Where nobody else can, who is drained serves on.
+  // A drained backend keeps serving if no other backend can.
   const on = drain.serving?.length > 0 ? `, ! still gets sessions: ${drain.serving.join(", ")}` : "";
   return `since ${clock(drain.since)}${progress(drain)}${on}${drain.reason ? `: ${drain.reason}` : ""}`;
 }
@@ -43,7 +43,7 @@ function ending(drain, said, done) {
   return made;
 }
 
-/** Does it, and says what came of it. Returns the refusal, if that was it. */
+/** Runs a button's action, and shows any error in `said`. Returns the Refusal if the sidecar refused, else null. */
 async function perform(made, said, act, done) {
   made.disabled = true;
   said.textContent = "";
@@ -60,16 +60,16 @@ async function perform(made, said, act, done) {
 }
 
 /**
- * Offers what can be done about these targets: ends those that are drained, and has a form for the others. A form that is
- * there already stays, with what was typed into it.
+ * Shows an "End drain" button for each drained target, and a drain form for the others. While the targets and drains stay the same, an
+ * existing form keeps what the user has typed.
  *
- * @param targets each with the target, its kind and what people call it, the nearest first
- * @param parent where it is offered
+ * @param targets objects with target, kind and label, the most specific first
+ * @param parent the element that gets the buttons and the form
  * @param done called after a change
  */
 export function offer(known, targets, parent, done) {
   const drained = known.drains.filter((drain) => targets.some((one) => key(one) === key(drain)));
-  // Not the sessions that are left: a form in which somebody types stays.
+  // The key leaves out the session counts, so that a new count does not replace the form while the user types.
   const offers = JSON.stringify([targets, drained.map(key), drained.map((drain) => drain.since)]);
   if (parent.offers === offers && parent.childElementCount > 0) return;
   parent.offers = offers;

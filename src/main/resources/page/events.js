@@ -1,4 +1,4 @@
-// What happened, the newest first; and said aloud, to whom a screen is read.
+// The list of events, newest first. New events are also announced to screen readers.
 import { el } from "./dom.js";
 import { local, time } from "./times.js";
 
@@ -23,16 +23,16 @@ more.addEventListener("click", () => {
   render();
 });
 
-/** Those that are known, the oldest first. */
+/** Returns the known events, oldest first. */
 export const remembered = () => recent;
 
-/** Begins anew with these, the oldest first. */
+/** Replaces the known events with these, given oldest first. */
 export function replace(events) {
   recent = events;
   render();
 }
 
-/** One more. */
+/** Adds an event, and schedules its rendering and announcement. */
 export function add(event) {
   recent.push(event);
   if (recent.length > REMEMBERED) recent.shift();
@@ -40,7 +40,7 @@ export function add(event) {
   unsaid.push(event);
 }
 
-/** One as an item of a list. */
+/** Builds the list item for an event. */
 export function line(event, withService = true) {
   const subject = [withService && event.service, event.backend].filter(Boolean).join(" ");
   const edge = event.from !== undefined && event.to !== undefined ? `${event.from} → ${event.to}` : "";
@@ -54,7 +54,7 @@ function render() {
   more.hidden = recent.length <= visible;
 }
 
-// A mass failure is a thousand events: drawn once, and said in a sentence.
+// A mass failure causes a thousand events, so a batch is rendered once and announced in one sentence.
 function say() {
   const words = unsaid.slice(0, SAID_AT_ONCE).map((event) =>
     [event.event.replaceAll("_", " "), event.service, event.backend].filter(Boolean).join(" "));

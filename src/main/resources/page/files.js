@@ -1,4 +1,4 @@
-// The configuration: which registry runs and what changed, how the rendered files stand, and HAProxy.
+// The configuration section: the active registry, its last changes, and the state of the rendered files and of HAProxy.
 import { el } from "./dom.js";
 import { line } from "./events.js";
 import { local, time } from "./times.js";
@@ -8,7 +8,7 @@ const CHANGES = 4;
 const place = document.querySelector("#files div");
 let shown = "";
 
-/** Shows it, where something of it is new. */
+/** Renders the section if its data have changed. */
 export function render(page, events) {
   const changes = events.filter((event) => /^registry_/.test(event.event)).slice(-CHANGES).reverse();
   const key = JSON.stringify([page.registry, page.haproxy, page.outputs, page.version, changes]);

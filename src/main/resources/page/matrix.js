@@ -7,7 +7,7 @@ import { short } from "./names.js";
 import * as nodes from "./nodes.js";
 import { paint, percent } from "./past.js";
 
-// Below that a column cannot hold a backend, and the rest a name and its last day.
+// Minimum widths in pixels: COLUMN for a node's column, REST for the service's name and its bar of the last 24 hours.
 const COLUMN = 96;
 const REST = 400;
 
@@ -19,7 +19,7 @@ let shown = null;
 let width = 0;
 let open = () => {};
 
-/** Begins. @param onOpen called with what a sheet shall be about */
+/** Sets up the filter and the reaction to resizing. @param onOpen called with the subject of the sheet to open */
 export function begin(onOpen) {
   open = onOpen;
   filter.value = asked("filter") ?? "";
@@ -36,7 +36,7 @@ export function begin(onOpen) {
   }).observe(table.parentElement);
 }
 
-/** Shows what is known. */
+/** Renders the matrix, with the most troubled services first. */
 export function render(known) {
   const { page } = (shown = known);
   width = table.parentElement.clientWidth;
@@ -51,7 +51,7 @@ export function render(known) {
   sift();
 }
 
-// A node's name has no blank.
+// The keys of the fixed columns begin with a blank, so that they cannot collide with a node's name.
 function head(known, columns) {
   patch(table.tHead.rows[0], [" Service", ...columns, " Last 24 hours"], (name) => name, (name) => {
     const made = el("th", { role: "columnheader", scope: "col" }, name.startsWith(" ") ? name : nodes.button(name, open));
@@ -124,7 +124,7 @@ function flash(button) {
   setTimeout(() => button.classList.remove("changed"), 1500);
 }
 
-/** Hides the rows that are not asked for: every word has to be somewhere in the service and one of its backends. */
+/** Hides the rows that the filter excludes. A row stays if the service and one of its backends together contain every word. */
 function sift() {
   const words = filter.value.toLowerCase().split(/\s+/).filter((word) => word !== "");
   let visible = 0;

@@ -1,13 +1,13 @@
-// Names of nodes, without what they all end in: node1.example.org beside node2.example.org is node1.
+// Shortens node names by their common suffix: node1.example.org and node2.example.org become node1 and node2.
 
 let ending = "";
 
-/** Looks at these names for what they have in common. */
+/** Finds and remembers the common suffix of these names. */
 export function learn(nodes) {
   const parts = nodes.map((node) => node.split("."));
   const named = parts.filter((labels) => !/^\d+$/.test(labels.at(-1)) && !labels[0].includes(":"));
   let common = 0;
-  // One label of each is left, and addresses are no names.
+  // Each name keeps at least one label. Nothing is shortened if any node is named by an IP address.
   while (nodes.length > 1 && named.length === nodes.length && named.every((labels) => labels.length > common + 1 && labels.at(-1 - common) === named[0].at(-1 - common))) common++;
   ending = common === 0 ? "" : `.${named[0].slice(-common).join(".")}`;
 }

@@ -1,4 +1,4 @@
-// The nodes: how each stands, what runs on it, and how this one and its peers see each other.
+// The nodes: the condition of each, what runs on it, and how this node and its peers see each other.
 import { CONDITIONS, isUp } from "./condition.js";
 import { attribute, el, facts, patch, text } from "./dom.js";
 import { progress } from "./drains.js";
@@ -10,7 +10,7 @@ const STATES = { up: "its sidecar answers", down: "its sidecar does not answer",
 
 const list = document.querySelector("#nodes ul");
 
-/** Shows them; of many, those that are not well first. @param open called with what a sheet shall be about */
+/** Renders the nodes. If there are too many to list, those in trouble come first. @param open called with a sheet's subject */
 export function render(known, open) {
   const { nodes, node_conditions: conditions } = known.page;
   const well = (node) => conditions[node] === "well";
@@ -23,7 +23,7 @@ export function render(known, open) {
 export const button = (node, open) =>
   el("button", { type: "button", "aria-haspopup": "dialog", onclick: () => open({ node }) }, el("strong", {}), " ", el("span", {}));
 
-/** Has that button say how its node stands. */
+/** Updates a node's button with the node's condition. */
 export function update(made, known, node, remark = "") {
   const { sign, kind } = CONDITIONS[known.page.node_conditions[node]];
   text(made.firstChild, `${sign} ${short(node)}${remark}`);
@@ -36,7 +36,7 @@ function state({ page, drains }, node) {
   return drain ? `drained${progress(drain)}` : CONDITIONS[page.node_conditions[node]].word;
 }
 
-/** What a sheet says of a node. */
+/** Builds the content of a node's sheet. */
 export function sheet(known, node) {
   const { page, peers } = known;
   if (!page.nodes.includes(node)) return [el("p", {}, "This node is not in the registry.")];

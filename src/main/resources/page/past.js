@@ -1,10 +1,10 @@
-// How it has been: the bar of the last day, uptime, response times and incidents.
+// The history: the bar of the last day, uptime, response times and incidents.
 import { CONDITIONS } from "./condition.js";
 import { el, facts } from "./dom.js";
 import { draw, sparkline } from "./sparkline.js";
 import { lasting, milliseconds, time } from "./times.js";
 
-/** Colours a bar by a letter for each hour. One element, since there is a bar for each service. */
+/** Colours a bar from a string with one letter an hour. A gradient keeps the bar to one element, since every service has a bar. */
 export function paint(bar, hours) {
   if (bar.hours === hours) return;
   bar.hours = hours;
@@ -13,7 +13,7 @@ export function paint(bar, hours) {
   bar.style.background = `linear-gradient(to right, ${stops.join()})`;
 }
 
-/** A share in per cent; nothing where none is known. */
+/** Formats a percentage, rounded down to two decimals. Returns "" if it is unknown. */
 export const percent = (share) => (share === undefined ? "" : `${Math.floor(share * 100 + 1e-6) / 100} %`);
 
 /** An incident as an item of a list. */
@@ -28,7 +28,7 @@ export function render(incidents) {
   document.querySelector("#incidents ol").replaceChildren(...(incidents.length > 0 ? incidents.map(incident) : [el("li", { class: "quiet" }, "None so far.")]));
 }
 
-/** The part of a sheet that tells it. */
+/** Builds the uptime and incidents part of a sheet. */
 export function history(uptime, incidents) {
   if (!uptime) return [];
   const bar = el("span", { class: "hours" });

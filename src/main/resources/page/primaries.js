@@ -1,4 +1,4 @@
-// Services with one primary: who it is, and how its last changes went, step by step.
+// Services with one primary: which backend is the primary, and the steps of the last failovers.
 import { attribute, el, patch, text } from "./dom.js";
 import { ask } from "./sidecar.js";
 import { clock, time } from "./times.js";
@@ -13,12 +13,12 @@ const fetched = new Map();
 let stale = true;
 let shown = "";
 
-/** An event: one that concerns primaries has them fetched anew. */
+/** Marks the fetched primaries as stale if the event concerns them. */
 export function happened(event) {
   if (CONCERNS.test(event.event)) stale = true;
 }
 
-/** Shows them; fetches them first when something happened. */
+/** Renders the primaries, and fetches them first if they are stale. */
 export async function render(page) {
   const services = page.services.filter((service) => service.primary).map((service) => service.name);
   section.hidden = services.length === 0;

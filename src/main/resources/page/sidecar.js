@@ -1,9 +1,9 @@
-// Talks to the sidecar: what it is asked, what it is told to change, and what it says by itself.
+// The client of the sidecar's API: queries, changes and the event stream.
 
 const PATIENCE_MS = 5000;
 const TOKEN = "outrider-token";
 
-/** An answer that says no. */
+/** An error response from the sidecar. */
 export class Refusal extends Error {
   constructor(status, detail) {
     super(detail);
@@ -16,7 +16,7 @@ async function refusal(answer) {
   return new Refusal(answer.status, problem.detail ?? problem.title ?? `the sidecar answered ${answer.status}`);
 }
 
-/** What a path of the API has. Throws a Refusal, or something else when nobody answers. */
+/** Fetches an API path as JSON. Throws a Refusal on an error response, and another error if the sidecar does not answer. */
 export async function ask(path) {
   const answer = await fetch(path, { headers: { Accept: "application/json" }, signal: AbortSignal.timeout(PATIENCE_MS) });
   if (!answer.ok) throw await refusal(answer);
@@ -24,8 +24,8 @@ export async function ask(path) {
 }
 
 /**
- * Changes something; asks for the token when one is wanted and none, or a wrong one, is at hand.
- * Returns whether it was done: false when the reader gave up. Throws a Refusal.
+ * Sends a change to the API. On a 401 it asks the user for the token and tries again. Returns true on success, and false if the user
+ * cancels. Throws a Refusal on any other error response.
  */
 export async function change(method, path, body) {
   for (;;) {
@@ -56,10 +56,10 @@ function askForToken(again) {
 }
 
 /**
- * Hears every event from now on, over and over again when the connection is lost.
+ * Subscribes to the event stream, and reconnects whenever the connection is lost.
  *
- * @param opened called each time that it stands, since what happened before was missed
- * @param lost called each time that it is lost
+ * @param opened called on each new connection, so that the caller can fetch what it missed
+ * @param lost called each time the connection is lost
  */
 export function follow(onEvent, opened, lost) {
   const source = new EventSource("api/v1/events");
@@ -67,7 +67,7 @@ export function follow(onEvent, opened, lost) {
   source.addEventListener("message", (message) => onEvent(JSON.parse(message.data)));
   source.addEventListener("error", () => {
     lost();
-    // The browser tries again by itself, except after an answer that is none.
+    // The browser reconnects by itself, except after a response that is not an event stream.
     if (source.readyState === EventSource.CLOSED) setTimeout(() => follow(onEvent, opened, lost), 3000);
   });
 }

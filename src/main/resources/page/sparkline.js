@@ -1,14 +1,14 @@
-// The course of a backend's last checks: a line from zero, with a gap where a check failed.
+// The latency of a backend's last checks as a line. The scale starts at zero, and a failed check leaves a gap.
 
 const WIDTH = 60;
 const HEIGHT = 14;
 const POINTS = 30;
-// Below a millisecond differences are noise of either machine, and are drawn as what they are: next to nothing.
+// The scale reaches at least 1000 microseconds, so that noise below a millisecond looks flat.
 const LEAST_TOP = 1000;
 const MEDIANS = 4;
 const SVG = "http://www.w3.org/2000/svg";
 
-/** An empty one. It says nothing that is not also in words beside it. */
+/** Creates an empty sparkline. It is hidden from screen readers, because the text beside it says the same. */
 export function sparkline() {
   const svg = document.createElementNS(SVG, "svg");
   svg.setAttribute("viewBox", `0 0 ${WIDTH} ${HEIGHT}`);
@@ -18,7 +18,7 @@ export function sparkline() {
   return svg;
 }
 
-/** Draws these microseconds, the oldest first; below 0: failed. */
+/** Draws latencies in microseconds, oldest first. A negative value is a failed check. */
 export function draw(svg, micros, points = POINTS) {
   const path = courseOf(micros, points);
   const line = svg.firstChild;
@@ -26,7 +26,7 @@ export function draw(svg, micros, points = POINTS) {
 }
 
 function courseOf(micros, points) {
-  // One that a pause made a hundred times as long is cut off at the top, so that the others can be told apart.
+  // Outliers are clipped at MEDIANS times the median, so that the other values can still be told apart.
   const passed = micros.filter((value) => value >= 0).sort((a, b) => a - b);
   const top = Math.max(LEAST_TOP, Math.min(passed.at(-1) ?? 0, MEDIANS * (passed[passed.length >> 1] ?? 0)));
   const step = WIDTH / (points - 1);

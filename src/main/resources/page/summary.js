@@ -10,7 +10,7 @@ let open = () => {};
 let shown = null;
 let listed = LISTED;
 
-/** Begins. @param onOpen called with what a cause is about */
+/** Sets up the "and N more" button. @param onOpen called with the subject of the cause that the user clicks */
 export function begin(onOpen) {
   open = onOpen;
   more.addEventListener("click", () => {
@@ -19,14 +19,14 @@ export function begin(onOpen) {
   });
 }
 
-/** Puts that on top, and into the window's title. */
+/** Shows the verdict in the headline and in the window's title. */
 export function verdict(condition, headline, node) {
   text(document.getElementById("headline"), headline);
   attribute(document.getElementById("summary"), "data-is", condition);
   document.title = `${CONDITIONS[condition].sign} ${headline} · ${node} · Outrider`;
 }
 
-/** Shows a page's data. Drains have a list of their own. */
+/** Renders the verdict and its causes, except drains, which have their own list. */
 export function render(page) {
   shown = page;
   const { overview } = page;

@@ -1,9 +1,9 @@
-// Times as people read them. The sidecar's clock and the reader's may differ: what is "ago" goes by the sidecar's.
+// Formats times. The sidecar's clock and the browser's may differ, so "ago" is measured by the sidecar's.
 import { el } from "./dom.js";
 
 let ahead = 0;
 
-/** Tells how late it is at the sidecar. */
+/** Records how far the sidecar's clock is ahead of the browser's. */
 export function sidecarTime(now) {
   ahead = Date.parse(now) - Date.now();
 }
@@ -16,7 +16,7 @@ export function clock(when) {
   return today ? time : `${date.toLocaleDateString([], { day: "numeric", month: "short" })} ${time}`;
 }
 
-/** So many milliseconds, in one unit. */
+/** Formats a duration in a single unit, such as "5 min". */
 export function lasting(millis) {
   const seconds = Math.max(0, Math.round(millis / 1000));
   if (seconds < 90) return `${seconds} s`;
@@ -28,7 +28,7 @@ export function lasting(millis) {
 /** How long ago. */
 export const ago = (when) => `${lasting(Date.now() + ahead - new Date(when))} ago`;
 
-/** The sidecar's words, with the times in them by the reader's clock as all others are. */
+/** Replaces the UTC timestamps in a text from the sidecar with local times, as on the rest of the page. */
 export const local = (words) => words?.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (when) => (Date.parse(when) ? clock(when) : when));
 
 /** The element for a time. */
@@ -38,7 +38,7 @@ export function time(when, withAgo = false) {
     withAgo ? `${clock(when)} (${ago(when)})` : clock(when));
 }
 
-/** Milliseconds with as many places as mean something. */
+/** Formats milliseconds, with fewer decimals for larger values. */
 export function milliseconds(value) {
   if (value >= 100) return `${Math.round(value)} ms`;
   return `${value.toFixed(value >= 10 ? 1 : 2)} ms`;
