@@ -20,8 +20,8 @@ newer_apt() { # SUITE COMMAND ARGS...
         -o Acquire::Retries=2 -o Acquire::Languages=none -o Acquire::GzipIndexes=false -t "$@"
 }
 
-# Keeps other scripts from the lists until this one ends, and reads them anew. A suite that cannot be reached shows when a
-# package is asked of it.
+# Updates the package lists, and locks them until the calling script ends. An unreachable suite causes an error only when a package is
+# requested from it.
 update_newer_apt() {
     local suite
     mkdir -p "$NEWER_APT/lists/partial" "$NEWER_APT/cache/archives/partial" && exec 8>"$NEWER_APT/.lock" && flock 8 || return

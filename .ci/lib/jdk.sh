@@ -2,7 +2,7 @@
 # shellcheck shell=bash
 
 JDK_LEAST=25
-# Where .ci/jdk puts one. Root's lies where others can read it, because some tests start it as another user.
+# Where .ci/jdk puts the JDK. Root's copy is outside its home, because some tests run Java as another user.
 JDK_CACHE=${OUTRIDER_CACHE:-${HOME:-}/.cache/outrider}/jdk
 if [ -z "${OUTRIDER_CACHE:-}" ] && [ "$EUID" -eq 0 ]; then JDK_CACHE=/var/cache/outrider/jdk; fi
 

@@ -1,4 +1,4 @@
-# Sourced by the scripts: finds a native-image, and keeps the JDK of the build of this project's own kit beside it.
+# Sourced by the scripts: finds a native-image and the JDK to use with it, or prepares both with this project's native kit.
 # shellcheck shell=bash
 
 NATIVE_KIT=${XDG_CACHE_HOME:-$HOME/.cache}/native-kit
@@ -15,7 +15,7 @@ find_graalvm() {
     return 1
 }
 
-# Runs a command with the environment of a native build. The kit brings a JDK prepared for it; a real GraalVM is one.
+# Runs a command with the environment of a native build. The kit has its own JDK in jdk/; a real GraalVM is itself the JDK.
 with_graalvm() { # GRAALVM_HOME COMMAND...
     local home=$1 jdk=$1
     shift
@@ -30,7 +30,7 @@ prepare_native_kit() {
     if [ ! -x $setup ]; then return; fi
     mkdir -p "${NATIVE_KIT%/*}"
     tools=$(mktemp -d)
-    # The kit calls `mvn`: the wrapper's one, so that no other has to be installed.
+    # The kit calls `mvn`. Point that at ./mvnw, so that Maven need not be installed.
     printf '#!/bin/sh\nexec "%s/mvnw" "$@"\n' "$PWD" >"$tools/mvn"
     chmod +x "$tools/mvn"
     JDK25=$(find_jdk javac) PATH=$tools:$PATH $setup "$NATIVE_KIT" || return

@@ -18,7 +18,7 @@ attempt() { # NAME COMMAND...
     took="in $((SECONDS - began)) s"
     if [ "$1" = await ]; then took="in $(cut -d' ' -f2 "target/.verify-$name.end") s, $((SECONDS - began)) s of them awaited"; fi
     summary+=("$(printf '%-10s %s %s' "$name" $outcome "$took")")
-    # The totals that Surefire and Failsafe print: those of single classes end with their time.
+    # Collect the totals of Surefire and Failsafe. The pattern skips the lines of single classes, which have "Time elapsed".
     while IFS= read -r totals; do
         summary+=("           $totals")
     done < <(sed -n 's/^\[[A-Z]*\] *\(Tests run: [^T]*\)$/\1/p' "$log")
@@ -52,12 +52,13 @@ print_second_tries() {
     fi
 }
 
-# An attempt that decides.
+# Like attempt, but a failure makes the whole run fail.
 stage() { # NAME COMMAND...
     attempt "$@" || failed=yes
 }
 
-# Runs a command meanwhile; `stage NAME await NAME` waits for it. As a job it has a process group of its own, which ends whole.
+# Starts a command in the background; `stage NAME await NAME` waits for it. It gets its own process group, so that end_what_runs can stop it
+# with all its children.
 begin() { # NAME COMMAND...
     local name=$1
     shift

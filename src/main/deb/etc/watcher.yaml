@@ -6,7 +6,7 @@
 #  - {input: "builtin:traefik-http", output: /etc/traefik/dynamic/bolabaden.yaml}
 # Where the other nodes, Prometheus and the status page reach this one: a private address, never a public one.
 api: {listen: "127.0.0.1:9180"}
-# Whoever may push to the registry may have commands run and files read here, until this says what it may: nothing, or
-# {read_files_in: /etc/bolabaden/secrets/registry}, where the passwords and certificates lie that it names.
+# Without registry_may, any user who can push to the registry can run commands and read files on this node. Set it to nothing, or to
+# {read_files_in: /etc/bolabaden/secrets/registry}, the directory of the passwords and certificates that the registry names.
 #registry_may: nothing
 state_dir: /var/lib/outrider
