@@ -1,1 +1,1 @@
-"""A sidecar under all that happens to it in months, in hours: whether it stays what it was."""
+"""The soak test: puts a sidecar through months of disturbances in hours, and checks that it stays correct and does not leak."""

@@ -1,8 +1,9 @@
 """Backends that come and go: backends.py SEED MODE:HOST:PORT..., a program of its own.
 
-Each listens, and falls by turns into a kind of trouble for a while: nobody listens (refused), or, with the mode http, it takes connections and says
-nothing (hangs), or answers 503. The turns are drawn from the seed. It begins steady: each tenth refuses, all others are well. SIGUSR1 begins
-the turns, SIGUSR2 ends them in the steady state. One process, because a refused connection only needs a closed socket.
+Each backend alternates between health and a fault: it refuses connections or, in the mode http, hangs or answers 503. The seed
+decides the changes. The program starts in the steady state, in which every tenth backend refuses and the others are healthy.
+SIGUSR1 starts the changes, and SIGUSR2 returns to the steady state. One process is enough, because a refused connection only
+needs a closed socket.
 """
 
 import heapq

@@ -1,13 +1,15 @@
-"""Whether what was sampled stayed flat. Pure: samples in, a verdict a column out.
+"""Judges whether the sampled values stayed flat. It is pure: samples go in, and one verdict for each column comes out.
 
-Two questions a column, over the time after warm-up. Is the last quarter above the first? Two quarters with half the run between them see what
-creeps. And where does the Theil-Sen slope (the median of the slopes of all pairs) lead over that time? It sees what has just begun to creep, and
-forgives a quarter of wild samples. Who exceeds the tolerance in either is not flat. A leak that takes the same bit each time shows as three
-quarters of itself in the first question and as all of itself in the second.
+Each column gets two tests over the time after warm-up, and fails if either exceeds the tolerance:
+- The last quarter is compared with the first. This finds slow growth, and shows three quarters of a steady leak.
+- The Theil-Sen slope (the median of the slopes of all pairs) is projected over that time. This finds growth that began late,
+  tolerates a quarter of wild samples, and shows all of a steady leak.
 
-What stands for a quarter is a quantile, by what the column is. What leaks raises the floor of what is open, while a machine that is busy with
-something else, where checks end late, raises all above it: so descriptors and threads go by the lowest twentieth, in windows of minutes for the
-slope. The pace of checks goes by the highest twentieth, in which nobody took the processor away. The rest goes by the median, which forgives bursts.
+A quarter is represented by a quantile that depends on the column:
+- Descriptors and threads use the 5th percentile, in windows of minutes for the slope. A leak raises that floor, while a busy
+  machine, where checks end late, raises only the values above it.
+- The rate of checks uses the 95th percentile: the samples in which no other process took the processor.
+- All other columns use the median, which tolerates bursts.
 """
 
 import statistics
@@ -19,7 +21,8 @@ WINDOWS = 32
 
 @dataclass(frozen=True)
 class Rule:
-    """What a column may do: grow by that share of itself or by that much, whichever is more; both ways: fall as well. Share: the quantile."""
+    """A column's tolerance: it may grow by `relative` or by `absolute`, whichever is more. `both_ways` limits a fall too. `share`
+    is the quantile that is judged."""
 
     column: str
     label: str
@@ -34,7 +37,7 @@ class Rule:
 
 @dataclass(frozen=True)
 class Finding:
-    """What one column did. Slope is what it leads to over the judged time, in the column's unit."""
+    """The result for one column. `slope` is the trend's total change over the judged time, in the column's unit."""
 
     rule: Rule
     first: float
@@ -54,10 +57,11 @@ class TooShort(Exception):
 
 LEAST = 12  # Three a quarter: below that a median is a matter of chance.
 
-# Two hours: some four million checks, 1,500 changes of the registry, 500 readers. A descriptor, a thread or a timer that each of any of these left
-# behind would be hundreds; the five that are allowed are what happens to be open while a sample is taken. Memory wanders with the collector (the
-# native heap's young part is 8 MiB): a tenth is that, and 2 bytes a check or 6 kB a change would be more. CPU is what others on the machine
-# make of it too. Series and checks go with the number of backends, which edits change by some hundredths.
+# Two hours have about four million checks, 1,500 registry changes and 500 readers. If any of these leaked a descriptor, thread or
+# timer, hundreds would be left; the five allowed descriptors cover those that happen to be open during a sample. Memory varies by
+# a tenth with the garbage collector (the native young generation is 8 MiB); a leak of 2 bytes a check or 6 kB a change would
+# exceed that. CPU time also depends on the machine's other load. Series and checks follow the number of backends, which edits
+# change by a few per cent.
 LONG = [
     Rule("rss_mib", "RSS, MiB", 0.10, 6),
     Rule("pss_mib", "PSS, MiB", 0.10, 6),
@@ -73,8 +77,8 @@ LONG = [
     Rule("cpu_percent", "CPU, % of a core", 0.50, 3),
 ]
 
-# Five minutes on a machine that builds something else meanwhile: what is counted is judged nearly as strictly, because a leak by readers or changes
-# is dozens even then. Memory has not settled yet, state_dir has not reached the ten generations that it keeps, and CPU is not judged.
+# For five minutes on a busy machine. Counts are judged nearly as strictly, because a leak for each reader or change still adds up
+# to dozens. Memory has not settled yet, state_dir has not reached its ten generations, and CPU is not judged.
 SHORT = [
     Rule("rss_mib", "RSS, MiB", 0.50, 20),
     Rule("pss_mib", "PSS, MiB", 0.50, 20),
@@ -107,7 +111,7 @@ def _finding(rule: Rule, points: list[tuple[float, float]]) -> Finding:
     quarter = len(points) // 4
     first = quantile([value for _, value in points[:quarter]], rule.share)
     last = quantile([value for _, value in points[-quarter:]], rule.share)
-    # The slope takes care of outliers by itself, but not of a floor or a ceiling.
+    # Theil-Sen ignores outliers by itself. To follow a floor or a ceiling, it needs that quantile of each window.
     size = 1 if rule.share == MEDIAN else max(3, len(points) // WINDOWS)
     windows = [points[i : i + size] for i in range(0, len(points) - size + 1, size)]
     typical = [(window[0][0], quantile([value for _, value in window], rule.share)) for window in windows]
@@ -116,7 +120,7 @@ def _finding(rule: Rule, points: list[tuple[float, float]]) -> Finding:
 
 
 def quantile(values: list[float], share: float) -> float:
-    """The nearest observed value below; the median is one between two."""
+    """Returns an observed value at that quantile. Only the median may be the mean of two values."""
     if share == MEDIAN:
         return statistics.median(values)
     return sorted(values)[min(len(values) - 1, int(share * len(values)))]

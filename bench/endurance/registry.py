@@ -39,7 +39,7 @@ class Member:
 
 @dataclass(frozen=True)
 class Group:
-    """A service: renamed by a suffix, its port is its own for good."""
+    """A service. A rename changes its suffix; its port never changes."""
 
     name: str
     mode: str
@@ -81,7 +81,7 @@ class Registry:
         return [group.port for group in self.services()]
 
     def truth(self) -> dict[str, bool]:
-        """SERVICE/HOST:PORT to whether it is well while all is steady."""
+        """Maps each SERVICE/HOST:PORT to whether that backend is healthy in the steady state."""
         return {f"{g.known_as}/{m.host}:{m.port}": m.well for g in self.services() for m in g.members if m.listed}
 
     def write(self) -> None:
@@ -95,7 +95,7 @@ class Registry:
         self._put(os.path.join(self._directory, "services.yaml"), main)
 
     def _put(self, path: str, text: str) -> None:
-        """In place, as an editor that is careless does, or renamed over."""
+        """Writes the file by an atomic rename or, at random, in place as a careless editor does."""
         target = path if self._chance.random() < 0.3 else path + ".next"
         with open(target, "w") as file:
             file.write(text)
@@ -155,7 +155,7 @@ class Registry:
         self.including = not self.including
 
     def touch(self) -> None:
-        """The same again, at another time."""
+        """Changes nothing, so that the files are rewritten with the same content and a new time."""
 
     def _change(self, change, eligible=lambda group: True) -> None:
         for i in self._some(eligible):

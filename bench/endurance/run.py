@@ -1,4 +1,4 @@
-"""One soak: steady, unrest, steady again; and what is to be said of it, as a page."""
+"""Runs one soak (steady, disturbed, steady again), and builds its report."""
 
 import contextlib
 import json
@@ -16,13 +16,13 @@ from .unrest import Unrest
 
 SETTLED_WITHIN = 240.0  # Hold-downs end within 40 s; the rest is for machines that are busy.
 QUIET_LOOKS = 5
-# While all is steady, before and after: nothing but the moment of the look should differ.
+# The allowed differences between the steady states before and after. They cover only the noise of sampling.
 QUIET = {"descriptors": 5, "threads": 3, "timers": 1, "stale_services": 0}
 FAULTS = ("_fault", "probe_listener_failed", "probe_loop_failed", "probe_loop_died")
 
 
 def soak(directory: str, artefact: str, minutes: float, seed: int, about: dict[str, str], say) -> None:
-    """Runs it; what it found is in result.json of the directory, beside samples.csv and the logs.
+    """Runs the soak, and writes result.json, samples.csv and the logs into the directory.
 
     about: the command and the machine, kept with it.
     """
@@ -94,7 +94,7 @@ def _watch(stage: Stage, watch: sampler.Sampler, seconds: float, say) -> int:
 
 
 def _events(path: str) -> tuple[dict[str, int], list[str]]:
-    """How often each event was told, and what should never be said: faults, and traces of exceptions."""
+    """Returns the count of each event in the log, and the lines that must never occur: faults and stack traces."""
     counts, noise = Counter(), []
     with open(path, errors="replace") as file:
         for line in file:
@@ -112,7 +112,7 @@ def _events(path: str) -> tuple[dict[str, int], list[str]]:
 
 
 def stamp(directory: str) -> str:
-    """With what and when it was measured."""
+    """Returns the run's command, date and machine."""
     with open(os.path.join(directory, "result.json")) as file:
         result = json.load(file)
     return f"`{result['command']}`, {result['date']}, on {result['machine']}."
@@ -123,7 +123,7 @@ def rules_of(minutes: float) -> list[judge.Rule]:
 
 
 def warm_up_of(minutes: float) -> float:
-    """The first tenth, ten minutes at most and one at least: heaps fill, hold-downs come into their swing."""
+    """Returns the seconds in which heaps fill and hold-downs level off: a tenth of the run, between one and ten minutes."""
     return min(600.0, max(60.0, 60 * minutes / 10))
 
 

@@ -1,4 +1,4 @@
-"""What the sidecar takes, read from outside and from its own metrics every ten seconds, and kept as CSV."""
+"""Samples the sidecar's resource use every ten seconds, from outside and from its own metrics, into a CSV file."""
 
 import contextlib
 import csv
@@ -16,7 +16,7 @@ EVERY = 10.0
 
 
 class Sampler:
-    """Samples of one process; the file has a line for each, at once. Rates are of the time since the sample before."""
+    """Samples one process, and writes each sample to the file at once. Rates cover the time since the previous sample."""
 
     def __init__(self, pid: int, api, state_dir: str, path: str, names):
         """names: the services that the registry has just now."""
@@ -76,7 +76,8 @@ def memory(pid: int) -> dict[str, float]:
 
 
 def descriptors(pid: int) -> dict[str, float]:
-    """What stays open for a second, which no check does: its timeout is half of that. Those of checks come and go by the hundred."""
+    """Counts the descriptors that stay open for a second. That excludes the hundreds of checks, which time out in half a
+    second."""
     before = _open(pid)
     time.sleep(1)
     now = _open(pid)

@@ -1,4 +1,4 @@
-"""Who is there: the sidecar that is watched with a HAProxy on the file that it renders, two more sidecars that are its peers, and the backends."""
+"""The soak's processes: the sidecar under test, a HAProxy on its rendered file, two peer sidecars, and the backends."""
 
 import contextlib
 import json
@@ -21,7 +21,7 @@ PEERS = NODES[1:3]
 
 
 class Stage:
-    """Starts all of it in order, with everything steady, and stops it when left. Logs and files are in the directory."""
+    """A context manager that starts all processes in the steady state, and stops them. Logs and files are in the directory."""
 
     def __init__(self, directory: str, artefact: str, seed: int):
         self.directory, self.artefact, self.seed = directory, artefact, seed
@@ -100,11 +100,11 @@ class Stage:
             return False
 
     def is_right(self) -> bool:
-        """Whether the sidecar holds for up what is well and nothing else, all is delivered, and HAProxy sends sessions where the sidecar says."""
+        """Whether the sidecar sees exactly the healthy backends as up, all is delivered, and HAProxy's rotation agrees."""
         return not self.wrongs()
 
     def wrongs(self) -> list[str]:
-        """What is not so while all is steady and mended."""
+        """Lists the differences from the expected steady state."""
         try:
             status = json.loads(self.api.get("/api/v1/status"))
             held = {f"{b['service']}/{b['backend']}": b for b in json.loads(self.api.get("/api/v1/backends"))}
@@ -188,7 +188,7 @@ class Haproxy:
         self.stop()
 
     def reload(self) -> None:
-        """Behind the sidecar's back."""
+        """Reloads HAProxy without telling the sidecar."""
         with contextlib.suppress(OSError):
             self._master.ask("reload")
 

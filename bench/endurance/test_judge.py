@@ -1,4 +1,4 @@
-"""The judge can say no: python3 -m unittest discover -s bench -p 'test_*.py'."""
+"""Tests that the judge detects leaks: python3 -m unittest discover -s bench -p 'test_*.py'."""
 
 import random
 import unittest

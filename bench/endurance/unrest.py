@@ -1,4 +1,4 @@
-"""Who disturbs: each a thread with chances of its own from the seed, that does something and rests, until all are ended."""
+"""The disturbances. Each is a thread with its own seeded random generator, which acts and rests until the soak ends."""
 
 import contextlib
 import json
@@ -17,7 +17,7 @@ from .stage import PEERS, Stage
 
 
 class Unrest:
-    """All of them at once. What they did is counted; one that fails by a fault of its own is told in failures."""
+    """Runs all disturbances at once. `did` counts their actions, and `failures` lists their own errors."""
 
     def __init__(self, stage: Stage, seed: int, hurry: float):
         """hurry: how much more often than in a long run HAProxy and the peers are restarted."""
@@ -33,7 +33,7 @@ class Unrest:
             thread.start()
 
     def end(self) -> None:
-        """Returns when all have left off; HAProxy and all peers are there then."""
+        """Stops the disturbances and waits for them. HAProxy and all peers are running afterwards."""
         self._over.set()
         for thread in self._threads:
             thread.join()
@@ -45,7 +45,7 @@ class Unrest:
             self.failures.append(f"{part.__name__}: {traceback.format_exc()}")
 
     def _rest(self, seconds: float) -> bool:
-        """False when all is over."""
+        """Sleeps. Returns False if the disturbances have been told to stop."""
         return not self._over.wait(seconds)
 
     def _edits(self, chance: random.Random) -> None:
@@ -79,7 +79,7 @@ class Unrest:
             peer.start()
 
     def _pages(self, chance: random.Random) -> None:
-        """The page, and whatever else there is to read."""
+        """Reads the status page and the other HTTP endpoints."""
         paths = ["/", "/page/app.js", "/api/v1/page?latency=true", "/api/v1/status", "/api/v1/plan", "/api/v1/peers", "/api/v1/registry"]
         paths += ["/api/v1/services", "/api/v1/drains", "/api/v1/events?limit=1000", "/metrics/meters", "/health/ready", "/openapi", "/nothing-here"]
         while self._rest(chance.uniform(1, 5)):

@@ -71,7 +71,7 @@ class _Site:
 
 
 def _demote(old: fleet.Server, new: fleet.Server) -> None:
-    """The Sentinels would take 10 s more."""
+    """Makes the old primary a replica at once. The Sentinels would take 10 s more."""
     with contextlib.suppress(OSError, resp.Refused):
         old.ask("REPLICAOF", new.address, str(new.port))
 
@@ -109,7 +109,7 @@ def _lose_sentinels(site: _Site, kill: bool) -> tuple[bool, int]:
             sentinel.kill() if kill else sentinel.freeze()
         time.sleep(SENTINELS_AWAY_FOR)
         for sentinel in site.redis.sentinels:
-            # One that was stopped would be in TILT for 30 s, so it is started again too.
+            # A frozen Sentinel would be in TILT mode for 30 s after it resumes, so it is restarted too.
             sentinel.kill()
             sentinel.start()
         await_slowly("the Sentinels are back", site.redis.quiet, 60)

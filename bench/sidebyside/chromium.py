@@ -93,7 +93,7 @@ class Pipe:
 
 @contextlib.contextmanager
 def chromium(scratch: str):
-    """Something that opens tabs."""
+    """Starts Chromium, and yields a function that opens a tab."""
     commands, answers = os.pipe(), os.pipe()
     with tempfile.TemporaryDirectory(prefix="chromium-", dir=scratch) as profile:
         words = " ".join(["chromium", *ARGUMENTS, f"--user-data-dir={profile}"])

@@ -92,7 +92,7 @@ def _window(
     time.sleep(window)
     cpu = cpu_seconds(process.pid) - cpu
     elapsed = time.monotonic() - began
-    # HAProxy counts no checks: as many as its interval asks for.
+    # HAProxy has no counter of checks, so their number is derived from its interval.
     checks = round(_counted(interface) - counted or size * elapsed / interval)
     if kind == "http":
         _compare(checks, nginx.accepted() - seen, size, say)

@@ -82,7 +82,7 @@ def _round(watched, chosen, act, expected) -> dict[str, list[float]]:
 
 
 def _make_happen(victim: farm.Victim, act) -> float:
-    """Does it, and returns the moment from which it can be seen."""
+    """Applies `act` to the victim, or restarts it if `act` is None. Returns the time from which a check can see the change."""
     if act is None:
         victim.bury()
         victim.start()

@@ -88,7 +88,7 @@ class Node:
             await_that(f"node{self.number} answers for {name}", lambda: _is_ok(kept, "GET", "/", None, {"Host": f"{name}.example.org"}), 180)
 
     def pass_on(self, name: str, other: "Node") -> None:
-        """Sends /plain of that name to the other node, as somebody would by hand."""
+        """Routes /plain of that name to the other node, as an operator would without Outrider."""
         router = {"rule": f"Host(`{name}.example.org`) && Path(`/plain`)", "priority": 1000, "entryPoints": ["websecure"], "tls": {}, "service": "plain"}
         service = {"loadBalancer": {"serversTransport": "plain", "servers": [{"url": f"https://127.0.0.1:{other.edge}"}]}}
         transport = {"insecureSkipVerify": True, "disableHTTP2": True}
@@ -111,7 +111,7 @@ def _is_ok(connection: http.client.HTTPConnection, method: str, path: str, body:
 
 
 def _reading_seconds(pid: int) -> float:
-    """Of the thread that polls Traefik."""
+    """Returns the CPU seconds of the thread that polls Traefik."""
     for task in glob.glob(f"/proc/{pid}/task/*"):
         with contextlib.suppress(FileNotFoundError), open(f"{task}/comm") as name, open(f"{task}/schedstat") as times:
             if "traefik-poller" in name.read():
@@ -135,7 +135,7 @@ def _hop(first: Node, owner: Node) -> str:
 
     ours = over_local("/")
     first.pass_on(owner.names[-1], owner)
-    # Traefik reads the file, and Outrider answers with its own.
+    # Wait until Traefik has read the file and Outrider has updated its own.
     time.sleep(10)
     return f"{ours:.2f} / {over_local('/plain'):.2f}"
 
@@ -152,7 +152,7 @@ def _fleet(scratch: str, artefact: str, others: str, backend: str, size: int, na
         await_that("all names are checked", lambda: nodes[0].is_settled(names), 300)
         live, loading = [], []
         for trial in range(trials):
-            # Out of step with every interval.
+            # Vary the pause, so that the trials are not in step with any polling interval.
             time.sleep(2 + trial * 0.137 % 1)
             name = nodes[1].add(1)
             began = time.time()

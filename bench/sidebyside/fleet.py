@@ -12,7 +12,7 @@ PATIENCE = 40.0
 
 
 class Server:
-    """A redis-server of either kind. Asked over a UNIX socket, so that a cut network does not keep anybody from it."""
+    """A Redis or a sentinel. The bench queries it over a UNIX socket, which works while its network is cut."""
 
     def __init__(self, directory: str, address: str, port: int, wrap, sentinel: bool, lines: list[str]):
         os.makedirs(directory)
@@ -100,7 +100,7 @@ class Fleet:
         await_that("replicas follow", lambda: all(self._follows(replica) for replica in self.redis[1:]), PATIENCE)
         first = self.redis[0]
         for number in range(sentinels):
-            # From the last host on: of five, the first host has one alone and is a minority by itself.
+            # Assign from the last host backwards, so that the first host gets only one of five sentinels and is a minority.
             address, wrap = hosts[-1 - number % len(hosts)]
             lines = [
                 f"sentinel monitor {MASTER} {first.address} {first.port} {self.majority}",
@@ -117,7 +117,7 @@ class Fleet:
         return replica.info("replication").get("master_link_status") == "up"
 
     def await_quiet(self) -> Server:
-        """Waits until all is well, and returns the primary: all sentinels name it and know everybody, all others follow it."""
+        """Returns the primary once all sentinels name it and know all servers, and all replicas follow it."""
         return await_that("the fleet is quiet", self.quiet, 60)
 
     def quiet(self) -> Server | None:

@@ -39,7 +39,7 @@ def _seconds(job: Callable[[], object]) -> float:
 
 
 class TraefiksFile:
-    """Without a Traefik: what that takes to read it is its own."""
+    """Only renders the file. No Traefik runs, because its time to read the file is not Outrider's."""
 
     title = "Traefik's file"
 
@@ -116,7 +116,7 @@ class Run:
     def __init__(self, directory: str, artefact: str, size: int, nginx: farm.Nginx, edge: Edge) -> None:
         self.directory, self.artefact, self.edge = directory, artefact, edge
         self.nodes = nginx.addresses(NODES)
-        # Room for the changes, at the limit too.
+        # Leave room for the services that the changes add, even at the registry's size limit.
         self.size = size - CHANGES
         groups = [farm.Group(f"s{i}.bench", "http", self.nodes) for i in range(self.size)]
         self.api = outrider.Api(outrider.write_configuration(directory, groups, None))

@@ -73,7 +73,7 @@ class Runtime:
 
 
 def configuration(directory: str, groups: list[Group], check: str | None, ports: dict[str, int] | None = None) -> str:
-    """With a check, HAProxy probes by itself; without one, somebody else tells it. Ports make a frontend for a group."""
+    """With `check`, HAProxy probes by itself; without it, Outrider sets the states. Each group in `ports` gets a frontend."""
     lines = [HEAD.format(dir=directory)]
     for group in groups:
         lines.append(f"backend {group.name}\n  mode {group.kind}")

@@ -1,4 +1,4 @@
-"""How long until HAProxy is as the plan wants it after it was killed and started again, and after somebody meddled."""
+"""How long until HAProxy matches the plan again, after a kill and restart, and after a manual change on its socket."""
 
 import contextlib
 import os
@@ -46,7 +46,7 @@ def _trials(stack, directory: str, artefact: str, trials: int) -> tuple[list[flo
             time.sleep(0.3)
             process.kill()
             process.wait()
-    # The first start waits for the first checks as well: it is no restart.
+    # Leave out the first start, which also waits for the first checks.
     return restarts[1:], corrections
 
 

@@ -139,7 +139,7 @@ def _pools(nodes: dict[str, Node]) -> list[_Pool]:
 def _await_all_in(pools: list[_Pool], nodes: dict[str, Node]) -> None:
     for pool in pools:
         await_that(f"{pool.title}: both containers are in", lambda: pool.has(nodes[OWNER]) and pool.has(nodes[TWIN]), PATIENCE, pause=0.1)
-    # Checks are back at their regular interval, and what follows meets every phase of it.
+    # Let the checks return to their regular interval. The random pause spreads the faults over that interval.
     time.sleep(random.uniform(1, 3))
 
 

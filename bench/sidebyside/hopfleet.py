@@ -90,7 +90,7 @@ class Node(Host):
         self._container.kill()
 
     def start_traefik(self, hosts: list[str]) -> None:
-        """With a router to its container for each of the hosts."""
+        """Starts Traefik with a router to this node's container for each of the hosts."""
         self._write_certificate()
         for host in hosts:
             name = host.partition(".")[0]
@@ -107,7 +107,7 @@ class Node(Host):
         self._start("traefik", [TRAEFIK, "--configfile=" + self._write("traefik.yaml", settings)])
 
     def write_services(self, tcp_port: int | None = None) -> None:
-        """Both containers are plain backends too. Each other port of the tcp service takes a reload of HAProxy."""
+        """Writes services.yaml with both containers as plain backends. A change of `tcp_port` forces a reload of HAProxy."""
         backends = [{"host": self._lan.address(node), "port": CONTAINER_PORT} for node in (OWNER, TWIN)]
         services = {"version": 1, "nodes": {node: {"address": self._lan.address(node)} for node in NODES}, "http": {PLAIN_NAME: {"backends": backends}}}
         self._write("services.yaml", services | ({"tcp": {"port": {"port": tcp_port, "backends": backends}}} if tcp_port else {}))

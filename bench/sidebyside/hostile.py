@@ -124,7 +124,7 @@ def measure(scratch: str, artefacts: list[str], window: float, say) -> str:
 
 
 def _row(directory: str, artefact: str, name: str, groups: list[farm.Group], window: float) -> list[str]:
-    # The body is what tempts a checker to read on; the TLS ones are met by a plain check, as a wrong port would be.
+    # Expect a body, so that the checker keeps reading. The TLS servers get a plain check, as with a wrong port.
     with outrider.outrider(artefact, directory, groups, expect="ok") as (process, api):
         time.sleep(6)
         late, cpu, began = api.buckets("outrider_probe_lateness_seconds"), cpu_seconds(process.pid), time.monotonic()

@@ -1,4 +1,4 @@
-"""Fleets from 3 to 1,000 nodes, simulated: what everybody asking everybody costs, and what a store with observers does."""
+"""Simulates fleets of 3 to 1,000 nodes, and compares the cost of a full mesh with that of a store with observers."""
 
 
 from . import figures, hotpath
@@ -22,7 +22,7 @@ def measure(scratch: str, trials: int, say) -> str:
     rows = []
     for size in SIZES:
         say(f"{size} nodes")
-        # As many nodes in all, whatever the size.
+        # Larger fleets get fewer trials, to keep the total of simulated nodes about the same.
         repeated = max(5, min(trials, trials * 100 // size))
         printed = hotpath.run([hotpath.java("java"), "-cp", path, MAIN, str(repeated), str(size)])
         rows += [_row(line.split("\t")) for line in printed.splitlines() if line.count("\t") == 11]

@@ -93,7 +93,7 @@ def _checkers(stack, star: network.Star, directory: str, artefact: str, hosts: l
         file.write(haproxy.configuration(own, groups, HAPROXY_CHECK, {}))
     stack.enter_context(running(star.on_node("haproxy", "-db", "-f", path), os.path.join(own, "haproxy.log")))
     conf = os.path.join(directory, "outrider")
-    # As it is delivered: here flap damping is what is measured.
+    # Flap damping stays on, as by default, because it is what this bench measures.
     api = outrider.Api(outrider.write_configuration(conf, groups, None, flap="on"))
     log = os.path.join(conf, "outrider.log")
     command = star.on_node(*outrider.command(artefact), "run", "--config", conf)
@@ -143,7 +143,7 @@ def _checked_down(runtime: haproxy.Runtime) -> int:
 
 
 def _metric(star: network.Star, api: outrider.Api, name: str) -> float:
-    """Asked from within the node's own network: its loopback is not ours."""
+    """Reads a metric from inside the node's network namespace, which has its own loopback."""
     done = subprocess.run(
         star.on_node("curl", "-s", "-H", "Accept: text/plain", f"http://127.0.0.1:{api.port}/metrics"),
         stdout=subprocess.PIPE,

@@ -1,4 +1,4 @@
-"""Where the figures come from."""
+"""Describes the machine on which the figures are measured."""
 
 import os
 import platform

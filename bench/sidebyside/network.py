@@ -71,7 +71,7 @@ class Star:
         _run(*self.on(host, "nft", f"table ip loss {{ {rules} }}"))
 
     def cut(self, host: str) -> None:
-        """Nothing passes that link any more, and nobody is told."""
+        """Silently drops all packets to that host."""
         _run(*self.on(host, "nft", "table ip cut { chain in { type filter hook input priority 0; drop; }; }"))
 
     def heal(self, host: str) -> None:
@@ -129,14 +129,14 @@ class Lan:
         return ["ip", "netns", "exec", self.name(host), *command]
 
     def unplug(self, host: str) -> None:
-        """The switch drops all that the host sends and is sent, and nobody is told."""
+        """Makes the switch silently drop all packets from and to the host."""
         _run("ip", "-n", self.name(self.SWITCH), "link", "set", host, "nomaster")
 
     def plug(self, host: str) -> None:
         _run("ip", "-n", self.name(self.SWITCH), "link", "set", host, "master", self.SWITCH)
 
     def enter(self, host: str) -> None:
-        """Puts the calling thread on that host, for the rest of its life: what it opens then is opened there."""
+        """Moves the calling thread into that host's network namespace, where it opens all later sockets."""
         with open(f"/var/run/netns/{self.name(host)}") as namespace:
             _enter(namespace.fileno())
 
@@ -168,7 +168,7 @@ def _enter(namespace: int) -> None:
 
 
 def available(lossy: bool = True) -> bool:
-    """Whether this machine lets us have such a network; without links that lose or drop packets it takes no nft."""
+    """Whether this machine allows network namespaces. With `lossy`, nft has to work too."""
     name = f"{PREFIX}-try"
     try:
         _run("ip", "netns", "add", name)

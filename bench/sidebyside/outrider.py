@@ -32,7 +32,7 @@ def build_once(artefact: str) -> bool:
 
 
 def version(artefact: str) -> str:
-    """What it says of itself, in one line."""
+    """Returns the output of `outrider version` on one line."""
     done = subprocess.run(command(artefact) + ["version"], env={**os.environ, **environment(artefact)}, stdout=subprocess.PIPE, text=True)
     return " ".join(done.stdout.split())
 

@@ -78,7 +78,7 @@ def _measure(directory: str, artefact: str, loads: int, rounds: int) -> list[str
 
 
 def _a_year(directory: str, groups: list[farm.Group]) -> None:
-    """Uptime of each day, and twenty incidents on it, as Outrider keeps them."""
+    """Writes a year of history in Outrider's format: each day's uptime, and twenty incidents a day."""
     os.makedirs(directory)
     with open(os.path.join(directory, "incidents.jsonl"), "w") as incidents:
         for ago in range(365, 0, -1):

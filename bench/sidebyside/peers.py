@@ -39,7 +39,7 @@ def measure(scratch: str, artefacts: list[str], sizes: list[int], trials: int, w
 
 @contextlib.contextmanager
 def _store(scratch, via):
-    """The settings of peers: that go beside the list, while the engine runs."""
+    """Runs the store that `via` names, if any, and yields the extra settings for `peers:`."""
     if via == "http":
         yield ""
         return
@@ -112,7 +112,7 @@ def _answers(api) -> bool:
 
 
 def _until(apis, port: int, target: str, method: str, wanted: bool) -> float:
-    # Not always at the same point between two questions.
+    # Vary the pause, so that the drains fall at different points of the peers' polling interval.
     time.sleep(0.37 + (time.monotonic_ns() % 1_000) / 1_000)
     began = time.monotonic()
     request = urllib.request.Request(f"http://127.0.0.1:{port}/api/v1/drains/{target}?kind=node", method=method, data=b'{"force": true}' if method == "PUT" else None)

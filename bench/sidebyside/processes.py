@@ -61,7 +61,7 @@ def running(command: list[str], log_path: str, env: dict[str, str] | None = None
 
 
 def stop(process: subprocess.Popen) -> None:
-    """Asks it to end, and after five seconds makes it."""
+    """Sends SIGTERM, and SIGKILL after five seconds."""
     if process.poll() is not None:
         return
     process.send_signal(signal.SIGCONT)
@@ -74,7 +74,7 @@ def stop(process: subprocess.Popen) -> None:
 
 
 def end_tidily() -> None:
-    """From now on SIGTERM ends this process as an error does: what it has started is stopped. A second one disturbs that no more."""
+    """Makes SIGTERM raise SystemExit, so that child processes are stopped. A second SIGTERM is ignored during the clean-up."""
     signal.signal(signal.SIGTERM, _end)
 
 

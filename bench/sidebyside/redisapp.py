@@ -16,7 +16,7 @@ _numbers = itertools.count()
 
 @dataclass(frozen=True)
 class Write:
-    """One that Redis acknowledged."""
+    """A write that Redis acknowledged."""
 
     at: float
     server: str

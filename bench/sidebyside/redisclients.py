@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from . import fleet, resp
 
 PAUSE = 0.03  # Seconds between two writes of a writer.
-IMPATIENCE = 0.25  # Seconds after which one that is not kept gives up: HAProxy tries a dead server again once a second.
+IMPATIENCE = 0.25  # Seconds after which a writer without `kept` gives up: HAProxy tries a dead server again once a second.
 
 
 @dataclass
@@ -24,8 +24,8 @@ class Sent:
 class Writer:
     """Writes a new key each time, until it is stopped. Its keys begin with its name, so that a server's witness knows it.
 
-    A kept one stays on its connection for as long as that lasts, however long an answer takes, and makes a new one when it
-    was cut; one that is not reborn ends then. One that is not kept makes a connection for each write."""
+    With `kept`, the writer stays on one connection, however long an answer takes. When that is cut, it reconnects if `reborn`
+    is set, and ends otherwise. Without `kept`, it makes a connection for each write."""
 
     def __init__(self, name: str, verb: str, enter, port: int, kept: bool, reborn: bool = True):
         self.name, self.verb, self.kept, self.reborn = name, verb, kept, reborn
@@ -45,7 +45,7 @@ class Writer:
         self._stop.set()
         connection = self._connection
         if connection is not None:
-            # Wakes it where it waits for an answer that will never come.
+            # Wake the writer's thread, which may be waiting for an answer that will never come.
             try:
                 connection.socket.shutdown(socket.SHUT_RDWR)
             except OSError:
@@ -103,12 +103,11 @@ LINE = re.compile(r'^(\d+\.\d+) \[\d+ (\S+)\] "(?:SET|set|MSET|mset)" "([^"]+)"'
 
 
 class Witness:
-    """What one server carries out, by its own MONITOR; of that what clients send, not what it gets from its primary.
+    """Records with MONITOR the commands that one server executes for clients. Replicated commands are left out.
 
-    A sentinel ends all connections to a server that it gives another role, this one too. Then it is made anew, and nothing
-    is missed at a stale primary: it takes no writes any more. When the server itself was started anew, it may have
-    taken some before it could be asked: their number is in its statistics, which are asked for in the same packet as MONITOR,
-    so that nothing comes in between."""
+    A sentinel closes all connections to a server whose role it changes, and the witness then reconnects. It misses nothing,
+    because a demoted primary takes no writes. A restarted server may take writes before the witness is back. Their number comes
+    from the statistics, which are requested in the same packet as MONITOR, so that no write falls in between."""
 
     PERIOD = 0.05
 
@@ -170,7 +169,7 @@ class Witness:
         self._connection.close()
 
     def _sample(self) -> None:
-        """MONITOR does not show what is turned away; statistics do, and a look at them now and then tells when."""
+        """Polls the statistics to learn when commands were rejected, because MONITOR does not show those."""
         while not self._closed.wait(self.PERIOD):
             try:
                 with self._server.connect(0.5) as connection:
@@ -180,7 +179,7 @@ class Witness:
                 pass  # It is dead, stopped or starting.
 
     def refused(self, verb: str, since: float) -> int:
-        """How many of these commands it has turned away since then, but for those of the first moment."""
+        """Returns how many of these commands the server has rejected, counted from the first sample after `since`."""
         values = [sample.get(verb.lower(), 0) for at, sample in self._refused if at >= since]
         # A process that was started anew counts from nought again.
         return sum(max(0, after - before) for before, after in zip(values, values[1:]))

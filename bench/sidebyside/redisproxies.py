@@ -15,7 +15,7 @@ from .processes import await_that, running
 
 OWN_PORT, PEER_PORT = 6380, 6390
 
-# As it is found in nearly every how-to; with the short timeouts that Outrider's own template has as well.
+# The configuration of nearly every how-to, with the same short timeouts as Outrider's template.
 PEER = """
 global
   stats socket {socket} mode 600 level admin
@@ -88,7 +88,7 @@ class Driven:
             await_that("another worker", lambda: self.worker() not in (0, before), 20)
 
     def events(self) -> list[Event]:
-        """All that it has told so far."""
+        """Returns all events that this Outrider has logged so far."""
         with open(self.log, "rb") as file:
             file.seek(self._read)
             whole, newline, _ = file.read().rpartition(b"\n")
@@ -179,7 +179,7 @@ class Watch:
         self._thread.join(5)
 
     def first_beside(self, old: str, since: float) -> float | None:
-        """When it first served another than the old one."""
+        """Returns when the proxy first had a server other than `old` in rotation."""
         return next((at for at, servers in self.seen if at >= since and set(servers) - {old}), None)
 
     def seconds_with_two(self, since: float, until: float) -> float:

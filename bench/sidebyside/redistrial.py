@@ -13,7 +13,7 @@ from .redisverdict import Course, Outcome, count_lost, count_stale, count_unhear
 PATIENCE = 15.0  # Seconds for a failover to be followed.
 BACK_AFTER = 2.0
 CUT_FOR = 8.0
-TICK = 0.001  # Events have milliseconds, cut off.
+TICK = 0.001  # Events' times are truncated to milliseconds.
 
 
 class Cluster:
@@ -36,7 +36,7 @@ class Cluster:
         return next(host for host in self.hosts if self.lan.address(host) == server.address)
 
     def well(self) -> fleet.Server | None:
-        """The primary, when everything that runs serves it and nothing else."""
+        """Returns the primary if the fleet is quiet and every proxy serves only that server, else None."""
         primary = self.fleet.quiet()
         if primary is None:
             return None
@@ -63,7 +63,7 @@ class _Trial:
     def __init__(self, cluster: Cluster, fault: str, primary: fleet.Server):
         self.cluster, self.fault, self.old = cluster, fault, primary
         self.minority = cluster.host_of(primary) if fault.startswith("cut") else None
-        # Where writers are: on a host that stays with the majority, and in a partition on the one that does not.
+        # Writers run on a host of the majority and, in a partition, also on the host that is cut off.
         candidates = [host for host in cluster.peers if host != self.minority]
         self.majority = candidates[0]
         self.hosts = [self.majority] + ([self.minority] if self.minority else [])
@@ -92,7 +92,7 @@ class _Trial:
             primary = await_slowly("the fleet is whole again", self.cluster.fleet.quiet, 60)
             if primary is self.old:
                 raise Missed("no failover")
-            # Whoever is wrong now is wrong for good; half a second tells.
+            # A writer that still reaches the wrong server will keep doing so. Half a second is enough to show that.
             time.sleep(0.5)
             return self._outcome(primary)
         finally:
@@ -182,7 +182,7 @@ class _Trial:
         for writer in itertools.chain.from_iterable(self.writers.values()):
             writer.stop()
         until = time.time()
-        # What the servers did last is on its way from them.
+        # Wait for the servers' last MONITOR lines.
         time.sleep(0.2)
         outcome = Outcome(failovers=self._epoch() - self.epoch)
         held = set(primary.ask("KEYS", "*", timeout=20))
@@ -208,14 +208,14 @@ class _Trial:
         return outcome
 
     def _course(self, host: str, side: str) -> Course:
-        """When that host's proxy is held to have known better, and what."""
+        """Returns when that host's proxy counts as having switched, and to which servers."""
         if side == "own":
             events = self.cluster.driven[host].since("primary_switched", self.fault_at)
             changes = [(event.at + TICK, event.backend) for event in events]
         else:
             first = self.watches[host, side].first_beside(str(self.old), self.fault_at)
             changes = [(first, None)] if first else []
-        # Never told: then everything counts from the moment on when everybody else knew.
+        # If the proxy never switched, its writes count as stale from PATIENCE seconds after the fault.
         return Course(str(self.old), changes or [(self.fault_at + PATIENCE, None)])
 
     def _since_fault(self, at: float | None) -> float | None:

@@ -16,7 +16,7 @@ class Side:
     stale_kept: int = 0
     stale_new: int = 0
     stale_old_worker: int = 0
-    stale_unheard: int = 0  # Turned away, and no writer was told: it was cut first. Whose they were is not known.
+    stale_unheard: int = 0  # Rejected, but the connection was cut before the answer, so the writer is unknown.
     stale_refused: int = 0  # Those of all the above that the server turned away.
     late: int = 0  # Sent before the switch, carried out after it.
     acknowledged: int = 0
@@ -34,7 +34,7 @@ class Side:
 class Outcome:
     own: Side = field(default_factory=Side)
     peer: Side = field(default_factory=Side)
-    failovers: int = 1  # More than one: the sentinels did not leave it at that.
+    failovers: int = 1  # More than one if the sentinels failed over again.
     failed: str = ""
     trace: str = ""
 
@@ -66,7 +66,7 @@ class Course:
     def left(self, server: str, at: float) -> bool:
         """Whether the proxy was known at that time to have left that server.
 
-        It has switched a little before it says so: what goes to the next one already is not held against it."""
+        A proxy switches shortly before that is reported, so a write that already reaches the next server is not stale."""
         place = bisect.bisect_right(self._times, at)
         if place == 0:
             return False
@@ -81,7 +81,7 @@ def count_stale(result: Side, kind: str, writer: Writer, witnesses: dict[str, Wi
     done = {one.key: (server, one.at) for server, w in witnesses.items() for one in w.executed if one.key.startswith(begin)}
     for number, sent in enumerate(writer.writes):
         server, at = done.get(writer.key(number), (None, 0.0))
-        # A replica: no primary answers so.
+        # Only a replica answers READONLY.
         turned_away = sent.answer == "READONLY" and sent.at >= course.first()
         if turned_away or (server and course.left(server, sent.at)):
             setattr(result, f"stale_{kind}", getattr(result, f"stale_{kind}") + 1)
@@ -91,11 +91,11 @@ def count_stale(result: Side, kind: str, writer: Writer, witnesses: dict[str, Wi
 
 
 def count_unheard(result: Side, side: str, old: Witness, since: float) -> None:
-    """Adds what the old primary has counted and neither MONITOR nor an answer has told."""
+    """Adds the stale writes that appear only in the old primary's statistics, not in MONITOR or in a writer's answers."""
     verb = "SET" if side == "own" else "MSET"
-    # What a process did before one could listen to it: it had just been started, so all of that is after the switch.
+    # Writes executed before MONITOR was attached. The server had just restarted, so they all came after the switch.
     result.stale_new += old.missed[verb.lower()]
-    # What it turned away after everybody had switched, and no writer was told of: the connection was cut first.
+    # Writes rejected after all proxies had switched, whose connection was cut before the writer got the error.
     beyond = max(0, old.refused(verb, since) - result.stale_refused)
     result.stale_unheard += beyond
     result.stale_refused += beyond

@@ -22,7 +22,7 @@ CONNECTIONS = 8
 TRAEFIK = os.path.join(
     os.environ.get("OUTRIDER_CACHE", os.path.expanduser("~/.cache/outrider")), "traefik", "3.6", "traefik"
 )
-# Connections that end with each answer: one that stays would stay with the worker that a reload replaces.
+# Close the connection after each answer. A kept connection would stay with the worker that a reload replaces.
 DELAYED = 'wrk.headers["Connection"] = "close"\nfunction delay() return %d end\n'
 
 

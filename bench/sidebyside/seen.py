@@ -1,4 +1,4 @@
-"""What it costs to be looked at: the CPU of one look, against that of an Outrider at which nobody looks."""
+"""The CPU cost of reading Outrider's HTTP interface once, compared with an Outrider that gets no requests."""
 
 import contextlib
 import os

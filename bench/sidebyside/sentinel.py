@@ -30,7 +30,7 @@ HOW = (
 HOSTS = ("one", "two", "three")
 AT_ONCE = 4
 
-# What happens, and to the old primary afterwards.
+# Each fault's description, including what happens to the old primary afterwards.
 FAULTS = {
     "kill": "kill -9, started again 2 s after the new one serves",
     "stop": "SIGSTOP, SIGCONT 2 s after the new one serves",
@@ -41,12 +41,12 @@ FAULTS = {
 
 
 def chosen(faults: str | None) -> list[str]:
-    """The faults of that list; all without one."""
+    """Returns the faults in the comma-separated list, or all faults for None."""
     return [fault for fault in FAULTS if faults is None or fault in faults.split(",")]
 
 
 def title(sentinels: int, faults: str | None, artefact: str | None) -> str:
-    """A part that was measured alone stands beside the others on the page."""
+    """Returns the section's title. A partial run gets its own title, so that it does not replace the full results."""
     variant = ", ".join(filter(None, ["JVM" if artefact == "jvm" else None, faults and faults.replace(",", ", ")]))
     return f"Redis failover with {sentinels} sentinels" + (f" ({variant})" if variant else "")
 

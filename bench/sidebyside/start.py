@@ -14,7 +14,7 @@ BACKENDS = 1000  # The first checks are spread over an interval: with few backen
 
 def measure(scratch: str, subjects: list[str], trials: int, say) -> str:
     say("start")
-    # In turns: a shared machine changes its speed from one second to the next.
+    # Alternate between the subjects, because a shared machine changes its speed from one second to the next.
     rounds = [[_first_check(scratch, subject, trial) for subject in subjects] for trial in range(trials)]
     rows = [
         [subject, f"{1000 * figures.median(list(delays)):.0f}", f"{1000 * max(delays):.0f}", str(trials)]

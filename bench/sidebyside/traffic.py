@@ -16,7 +16,7 @@ SERVICE_SIZE = 4
 RATE = 50  # Requests a second to each service, each on a new connection.
 PATIENCE = 20.0
 POLL = 0.005
-GIVES_UP = 1.0  # A user who gets no answer.
+GIVES_UP = 1.0  # Seconds after which a user stops waiting for an answer.
 OWN_CHECKS = {
     "HAProxy, fastinter 250ms": "inter 2s fastinter 250ms fall 3 rise 2",
     "HAProxy, observe layer7": "inter 2s fastinter 250ms fall 3 rise 2 observe layer7 error-limit 3 on-error mark-down",

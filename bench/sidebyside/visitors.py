@@ -14,7 +14,7 @@ _Connection = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
 def address(number: int) -> str:
-    """Of the range that is reserved for benchmarks."""
+    """Returns a visitor's address, from the range that is reserved for benchmarks."""
     return f"198.18.{number // 250}.{1 + number % 250}"
 
 
