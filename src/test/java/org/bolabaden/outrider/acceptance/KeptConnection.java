@@ -85,7 +85,7 @@ final class KeptConnection {
         try {
             socket.close();
         } catch (IOException gone) {
-            // Nobody wants it any more.
+            // The connection is no longer needed.
         }
     }
 }

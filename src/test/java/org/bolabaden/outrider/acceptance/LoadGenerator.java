@@ -173,7 +173,7 @@ final class LoadGenerator {
                 refused++;
                 continue;
             }
-            // Whoever reads the answer closes it, or keeps it.
+            // answer() closes the socket; begin() keeps it for the next request.
             told(
                     began,
                     url,

@@ -30,7 +30,7 @@ class SanityChecklist {
                     .as("by " + node)
                     .startsWith("200 ");
         }
-        // Whoever has it serves it.
+        // A node that runs the site serves it from its own backend.
         assertThat(stage.get(stage.node(1), "http", TestCluster.SITE)).endsWith("served by node1");
         assertThat(stage.get(stage.node(2), "http", TestCluster.SITE)).endsWith("served by node2");
     }

@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What visitors ask for.
+ * The traffic that {@link LoadGenerator} sends.
  *
- * @param domain whose addresses in the public DNS are the nodes'
- * @param urls asked for in turns
+ * @param domain the name that resolves to the nodes in the public DNS
+ * @param urls the URLs, requested in turn
  * @param every the time from one request to the next
- * @param keeping whether they keep their connections for the next request, as browsers do
- * @param redis where each node takes writes; 0 if nobody writes
- * @param password of that Redis; empty without one
+ * @param keeping whether clients reuse their connections, as browsers do
+ * @param redis the port at which each node accepts Redis writes; 0 for no writes
+ * @param password the Redis password; empty if there is none
  */
 public record Visits(String domain, List<String> urls, Duration every, boolean keeping, int redis, String password) {
     /** Plain and over TLS, what two nodes have and what one node has. */

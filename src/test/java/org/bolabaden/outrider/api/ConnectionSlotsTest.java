@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Who goes when somebody comes and all places are taken. */
+/** Which connection is evicted when a new client connects and all slots are taken. */
 class ConnectionSlotsTest {
     private final ConnectionSlots<String> places = new ConnectionSlots<>(8, 3);
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a request that nobody on this machine typed is known by. */
+/** How the API tells a forwarded request from one made on this machine. */
 class ForwardingSignsTest {
     private static final Set<String> TYPED =
             ForwardingSigns.typed("127.0.0.1", 9180, "http", new Endpoint("127.0.0.1", 9180));

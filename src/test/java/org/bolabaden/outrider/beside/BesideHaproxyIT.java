@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whoever is served by a HAProxy is served as before when Outrider drives its runtime socket. */
+/** The clients of an existing HAProxy are served as before when Outrider drives its runtime socket. */
 class BesideHaproxyIT {
     @TempDir
     static Path directory;

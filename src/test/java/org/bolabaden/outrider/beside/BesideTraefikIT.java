@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whoever is served by a Traefik is served as before when Outrider writes into the directory that it reads. */
+/** The clients of an existing Traefik are served as before when Outrider writes into its provider directory. */
 class BesideTraefikIT {
     @TempDir
     static Path directory;

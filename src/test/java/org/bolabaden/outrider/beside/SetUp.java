@@ -8,11 +8,10 @@ import static org.bolabaden.outrider.beside.TcpQuestion.tcp;
 import java.util.List;
 
 /**
- * A proxy's configuration as somebody wrote it who did not know Outrider, the services.yaml that he writes first, and who
- * visits him.
+ * A proxy configuration written without Outrider in mind, its operator's first services.yaml, and its clients.
  *
- * @param files where they are, in {@code src/test/resources/beside}
- * @param title what it is
+ * @param files the directory of the files, below {@code src/test/resources/beside}
+ * @param title a short description of the set-up
  */
 record SetUp(String files, String title, List<Visitor> visitors) {
     private static final String ANNA = "anna:sturdy-otter-71";

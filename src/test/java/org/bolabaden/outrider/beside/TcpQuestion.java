@@ -31,7 +31,7 @@ final class TcpQuestion implements Question {
         return new TcpQuestion(port, word, false);
     }
 
-    /** All questions in one session, which nobody may end. */
+    /** Sends all questions over one connection, which must stay open. */
     static TcpQuestion session(int port, String word) {
         return new TcpQuestion(port, word, true);
     }

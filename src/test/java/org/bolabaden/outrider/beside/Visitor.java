@@ -3,11 +3,11 @@ package org.bolabaden.outrider.beside;
 import java.util.Set;
 
 /**
- * Somebody who asks the same again and again.
+ * A client that repeats one request.
  *
- * @param question what is asked; returns the answer in a line, and throws when there is none
- * @param answers what is answered without Outrider
- * @param faithful whether it is always the same one of them; else all of them come, in turns
+ * @param question the request; returns the answer as one line, and throws if there is none
+ * @param answers the answers expected without Outrider
+ * @param faithful true if the client always gets the same one of these answers; false if it gets all in turn
  */
 record Visitor(Question question, Set<String> answers, boolean faithful) {
     Visitor {

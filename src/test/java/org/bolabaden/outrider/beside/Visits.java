@@ -59,7 +59,7 @@ final class Visits {
         return Arrays.stream(Phase.values()).mapToInt(this::requests).sum();
     }
 
-    /** Who got no answer, or the proxy's word that there is nobody to give one. */
+    /** Counts the requests that got no answer or a 5xx status. */
     synchronized int failed() {
         return answers.values().stream()
                 .flatMap(phase -> phase.entrySet().stream())
@@ -69,8 +69,8 @@ final class Visits {
     }
 
     /**
-     * How many were answered otherwise than anybody before Outrider's first start; and where somebody who served then has
-     * nothing more to do, how many he would have answered.
+     * Counts the answers that never occurred before Outrider's first start. If a backend that served then gets no
+     * requests in a phase, its missing share counts instead, where that is larger.
      */
     synchronized int different() {
         Set<String> before = answers.getOrDefault(Phase.BEFORE, Map.of()).keySet();

@@ -80,7 +80,7 @@ class AlertsIT {
      */
     private record Node(Sidecar sidecar, Edge edge, String checks, String templates) {}
 
-    /** Somebody who is told of troubles, while he listens. */
+    /** A webhook receiver that the test can close and open again. */
     private static final class Receiver implements AutoCloseable {
         private final int port;
         private HttpServer server;
@@ -275,7 +275,7 @@ class AlertsIT {
                 .collect(Collectors.joining(", "));
     }
 
-    /** node-a alone has a record of its own, and node-b alone tells somebody. */
+    /** Only node-a maintains a DNS record, and only node-b sends notifications. */
     private String ownSettings(String name) {
         return switch (name) {
             case "node-a" ->
@@ -344,7 +344,7 @@ class AlertsIT {
     @Test
     void whatIsBrokenFiresAndIsOverWhenItIsMended() throws IOException {
         prometheus.awaitNone("up == 0 or outrider_haproxy_up == 0", PATIENCE);
-        // From the start nobody of redis-role says master.
+        // From the start, no server of redis-role reports the role master.
         prometheus.awaitFired("OutriderNoPrimaryOffered", "master=\"redis-role\"", PATIENCE);
         Sidecar a = node("node-a").sidecar();
         Sidecar c = node("node-c").sidecar();
@@ -432,7 +432,7 @@ class AlertsIT {
         prometheus.awaitFired(alert, matchers, PATIENCE);
     }
 
-    /** As somebody does who drains at HAProxy's own socket. */
+    /** Drains three servers on HAProxy's own socket, as an operator might. */
     private void threeSettingsByHand(Edge edge) {
         for (String server : List.of(
                 "pool/127.0.0.1:" + one.port(),

@@ -171,7 +171,7 @@ class ApiTlsIT {
         assertThat(curlAs(caller, "/api/v1/drains").body()).contains("db/127.0.0.1:7001");
         assertThat(command("undrain", "db/127.0.0.1:7001").exit()).isZero();
 
-        // Somebody else is where it should be: he is not told the token.
+        // The server's certificate is not the one that the command expects, so the command must not send the token.
         Pki.exchange(new Pki(shared.resolve("others")).issue("impostor").certificate(), directory.resolve("own.pem"));
         Files.writeString(
                 directory.resolve("watcher.yaml"),

@@ -108,7 +108,7 @@ final class BrokenSocket implements AutoCloseable {
                 }
             }
         } catch (IOException gone) {
-            // Whoever asked has hung up.
+            // The client has closed the connection.
         } finally {
             end(connection);
             open.remove(connection);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands reach the sidecar over its own socket, and send a token to nobody who has no right to it. */
+/** Commands reach the sidecar over its own socket, and never send the token to an untrusted listener. */
 class CommandSocketIT {
     /** Takes connections, answers nothing but an empty object, and prints what it hears; Python, as anybody may run it. */
     private static final String LISTENER = """
@@ -39,7 +39,7 @@ class CommandSocketIT {
             """;
 
     private static final String TOKEN = "correct-horse-battery";
-    /** Debian's nobody: any user but ours. */
+    /** The uid of Debian's user {@code nobody}; any user other than ours would do. */
     private static final String STRANGER = "65534";
 
     @TempDir

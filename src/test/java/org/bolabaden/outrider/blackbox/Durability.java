@@ -17,7 +17,7 @@ final class Durability {
 
     private Durability() {}
 
-    /** What is wrong; empty: nothing. Files that only grow, as logs do, are nobody's promise. */
+    /** Returns one line for each missing flush. Append-only files, such as logs, need not be durable. */
     static List<String> broken(List<CrashShim.Call> calls) {
         Durability durability = new Durability();
         calls.forEach(durability::next);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody else listens where a peer's sidecar is down, or asks from where one runs. */
+/** An impostor listens in place of a peer's stopped sidecar, or sends requests from a running peer's address. */
 class FalsePeerIT {
     private static final String TOKEN = "correct-horse-battery";
     /** What a sidecar answers that has drained node n1. */

@@ -65,7 +65,7 @@ class ForwardedCallersIT {
     private static Sidecar sidecar(String name, String hosts) throws IOException {
         Sidecar sidecar = new Sidecar(Files.createDirectory(directory.resolve(name)));
         RUNNING.add(sidecar);
-        // Its own check, which somebody who writes the registry makes drain as well.
+        // The service "self" stands for a registry author who tries to drain through the sidecar's own health check.
         return sidecar.write("watcher.yaml", """
                         node: node1
                         state_dir: state

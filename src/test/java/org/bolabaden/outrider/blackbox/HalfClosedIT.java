@@ -30,7 +30,7 @@ class HalfClosedIT {
     private final List<HalfServer> servers = new ArrayList<>();
     private Sidecar sidecar;
 
-    /** Somebody who accepts, does that, and keeps the connection for as long as the other side does. */
+    /** A server that accepts, behaves in the given manner, and keeps each connection as long as the client does. */
     private static final class HalfServer implements AutoCloseable {
         private final ServerSocket socket;
         private final Manner manner;

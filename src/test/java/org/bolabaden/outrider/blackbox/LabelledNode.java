@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.traefik.TraefikProcess;
 
 /**
- * A node with a Traefik and a sidecar, and applications that nobody wrote into services.yaml. Files stand for their labels:
- * Traefik makes the same routers of both.
+ * A node with a Traefik, a sidecar, and applications that are not in services.yaml. A file stands in for their labels:
+ * Traefik builds the same routers from either.
  */
 final class LabelledNode implements AutoCloseable {
     private static final String LABELS = "labels.yaml";

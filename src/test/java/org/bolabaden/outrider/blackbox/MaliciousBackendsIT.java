@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backends that mean harm, beside good ones: each is found out, and nobody else notices. */
+/** Malicious backends beside healthy ones: each fails its check, and the healthy ones are not affected. */
 class MaliciousBackendsIT {
     private static final long GIGABYTE = 1L << 30;
     private static final int GOOD = 20;
@@ -145,7 +145,7 @@ class MaliciousBackendsIT {
         return yaml.toString();
     }
 
-    /** The service's own port is nobody's here: no proxy runs. */
+    /** Returns a service as one line of YAML. Its own port is never bound, because no proxy runs. */
     private String service(String name, String check, int port) {
         return "  %s: {port: %d, check: {%s}, backends: [{host: 127.0.0.1, port: %d}]}%n"
                 .formatted(name, ++servicePort, check, port);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Callers who want to wear the HTTP interface out, to read it from a browser of somebody else's, or to guess the token. */
+/** Clients that try to exhaust the HTTP API, to read it through another user's browser, or to guess the token. */
 class MaliciousClientsIT {
     private static final int MOST_FROM_ONE_ADDRESS = 128;
     private static final int MOST_READERS = 64;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A secret that somebody wrote into the wrong file, line or key: the mistake is told with its place, and without the secret. */
+/** A secret pasted into the wrong file, line or key: the error names the place and does not show the secret. */
 class MisplacedSecretsIT {
     private static final String GOOD =
             "version: 1\nhttp: {a.example.org: {backends: [{host: b.example.org, port: 80}]}}\n";

@@ -96,7 +96,7 @@ public final class Namespaces implements AutoCloseable {
         require("-n", name(host), "route", "replace", "default", "via", GATEWAY);
     }
 
-    /** The switch drops what the host sends and is sent: nobody is told. */
+    /** Makes the switch silently drop all packets from and to the host. */
     public void unplug(String host) {
         require("-n", name("lan"), "link", "set", host, "nomaster");
     }
@@ -114,7 +114,7 @@ public final class Namespaces implements AutoCloseable {
         require("-n", name(host), "route", "del", "blackhole", address);
     }
 
-    /** That host hears nothing of what that address sends; what it sends there arrives. Nobody is told. */
+    /** Silently drops the packets that the host receives from the address. Packets to the address still arrive. */
     public void deafen(String host, String address) {
         require(on(host, List.of("iptables", "-w", "-A", "INPUT", "-s", address, "-j", "DROP")));
     }

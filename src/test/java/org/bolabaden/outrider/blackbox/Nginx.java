@@ -115,7 +115,7 @@ final class Nginx implements AutoCloseable {
         }
     }
 
-    /** SIGSTOP: the kernel still accepts, nobody answers. */
+    /** Sends SIGSTOP: the kernel still accepts connections, but nginx does not answer. */
     void hang() {
         signal("STOP");
     }

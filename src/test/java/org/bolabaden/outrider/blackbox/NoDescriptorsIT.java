@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A sidecar that may open nothing any more judges nobody by that, and goes on when it may.
+ * A sidecar that runs out of file descriptors marks no backend down for it, and recovers when it has some again.
  *
- * <p>Of the native executable alone: on the JVM, Quarkus opens a jar again for a class that it needs, and when that fails once,
- * whoever needs a class of that jar waits for ever (quarkus issue 48750). Liveness and the watchdog notice.
+ * <p>Only for the native executable. On the JVM, Quarkus reopens a jar to load a class. If that fails once, every
+ * thread that needs a class from that jar waits for ever (quarkus issue 48750). Liveness and the watchdog notice that.
  */
 class NoDescriptorsIT {
     @TempDir
@@ -110,7 +110,7 @@ class NoDescriptorsIT {
         await().atMost(Sidecar.PATIENCE).until(() -> System.nanoTime() - since > 15_000_000_000L);
         assertThat(told("backend_down")).isEmpty();
         assertThat(told("isolated")).isEmpty();
-        // A process that cannot be started must close nothing that is somebody else's.
+        // A failed attempt to start a process must not close unrelated descriptors.
         assertThat(open()).containsAllEntriesOf(open);
         assertThat(new Client(haproxy.port("edge")).answerers(8)).containsExactlyInAnyOrder("one", "two");
         two.kill();

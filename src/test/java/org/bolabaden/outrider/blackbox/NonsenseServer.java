@@ -114,7 +114,7 @@ final class NonsenseServer implements AutoCloseable {
         return server.getLocalPort();
     }
 
-    /** How often somebody connected. */
+    /** Returns the number of connections accepted so far. */
     int connections() {
         return connections.get();
     }

@@ -48,7 +48,7 @@ final class OtlpReceiver implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/otlp";
     }
 
-    /** Whether to answer everything with 400, which nobody repeats. */
+    /** Sets whether every request is answered with 400, which exporters do not retry. */
     void refuse(boolean all) {
         refusing = all;
     }

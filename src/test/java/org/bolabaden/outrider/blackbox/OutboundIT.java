@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where it can be made to connect to by somebody without the token, and by those whom it asks: nowhere. */
+/** Neither a client without the token nor a server that the sidecar calls can make it connect elsewhere. */
 class OutboundIT {
     @TempDir
     static Path directory;

@@ -10,7 +10,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Somebody who opens the page because something may be wrong. */
+/** An operator who opens the status page because something may be wrong. */
 record PageReader(Page page) {
     /** Then axe looks at each size in each light, and the pictures of the manual are taken anew. */
     private static final boolean THOROUGH = Boolean.getBoolean("outrider.update-docs");

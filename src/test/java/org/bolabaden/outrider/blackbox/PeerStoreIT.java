@@ -217,7 +217,7 @@ class PeerStoreIT {
         awaitDrained(number -> number != 4, 2, true);
         nodes.network().linkUp(name(4));
         everywhere(number -> true, 4, "up");
-        // Told to nobody yet.
+        // The store is down, so the other nodes do not learn of this drain yet.
         nodes.run(3, "drain", "node3");
 
         startStore(engine);

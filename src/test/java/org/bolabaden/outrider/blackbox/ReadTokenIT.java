@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A sidecar that shows itself to nobody but who has a token: {@code api.read_token_file}. */
+/** With {@code api.read_token_file}, only clients with a token can read the sidecar's state. */
 class ReadTokenIT {
     private static final String READS = "to-read-and-nothing-else";
     private static final String CHANGES = "to-change-and-to-read-too";

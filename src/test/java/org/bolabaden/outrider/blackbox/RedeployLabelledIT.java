@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code outrider redeploy} of a container that nobody wrote into services.yaml, while visitors come to both nodes. */
+/** {@code outrider redeploy} of a container that is not in services.yaml, while both nodes get requests. */
 class RedeployLabelledIT {
     private static final String HOST = "shop.example.org";
     private static final int PORT = Sidecar.freePort();

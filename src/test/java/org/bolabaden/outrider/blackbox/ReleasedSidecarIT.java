@@ -30,7 +30,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A sidecar that takes over from that of a release, with its files and its state: whoever reads it goes on reading. */
+/** This build takes over the files and state of a released sidecar, and clients of that release keep working. */
 @ParameterizedClass
 @MethodSource(Released.EACH)
 class ReleasedSidecarIT {
@@ -128,7 +128,7 @@ class ReleasedSidecarIT {
                 List.of("/health/live", "/health/ready", "/health/started", "/api/v1/local", "/api/v1/events")) {
             add(today, "GET " + path + " 200", sidecar.get(path).json());
         }
-        // Nobody leans on what an answer may lack.
+        // A client cannot depend on a field of an answer being null or absent.
         today.removeIf(line -> line.endsWith(": null")
                 || (line.endsWith(SchemaLines.LEFT_OUT) && !line.contains(" takes ") && !line.contains(" ?")));
         return today;

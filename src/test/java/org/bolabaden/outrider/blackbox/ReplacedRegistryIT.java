@@ -84,7 +84,7 @@ class ReplacedRegistryIT {
                 .toList();
     }
 
-    /** Whether one that nobody has reached yet may have sessions. */
+    /** Returns true if HAProxy has a server at the dead port that is not in maintenance. */
     private boolean isAnyDeadOneReady() {
         return rows().stream()
                 .anyMatch(row -> row.get(1).endsWith(":" + dead) && !row.get(17).startsWith("MAINT"));

@@ -129,7 +129,7 @@ class ResilienceIT {
     @Test
     void aRestartTakesNothingOutThatServedEvenWhenNobodyCalled() {
         run(false);
-        // Nobody answers its checks any more, so that only what is remembered can keep it in.
+        // The backend stops answering checks, so only the saved state can keep it in the pool.
         sidecar.kill();
         good.hang();
 

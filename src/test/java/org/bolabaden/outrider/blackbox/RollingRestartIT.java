@@ -178,7 +178,7 @@ class RollingRestartIT {
     void allNodesAreRestartedOneAfterTheOtherAndNoRequestFails() throws Exception {
         Duration loaded = Duration.ZERO;
         for (int number = 1; number <= NODES; number++) {
-            // As DNS has it while a node is drained: nobody comes in by it.
+            // No client connects to the restarted node, as when a drain has withdrawn its DNS record.
             int restarted = number;
             long began = System.nanoTime();
             List<Process> users = IntStream.rangeClosed(1, NODES)

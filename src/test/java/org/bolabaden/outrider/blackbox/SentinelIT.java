@@ -174,7 +174,7 @@ class SentinelIT {
             try {
                 return old.role().equals("slave");
             } catch (UncheckedIOException hungUp) {
-                // Redis hangs up on whoever asks in the moment in which it is made a replica.
+                // Redis closes its clients' connections at the moment it is made a replica.
                 return false;
             }
         });
@@ -288,7 +288,7 @@ class SentinelIT {
 
         assertThat(answer(connect(readPort), "SET", "key", "x")).startsWith("READONLY");
         assertThat(serving()).containsExactly(primary.endpoint());
-        // That the primary is out of it is as it should be, and wakes nobody up.
+        // The primary is meant to be out of the read pool, so that must raise no warning.
         assertThat(sidecar.events())
                 .filteredOn(event -> event.path("service").asText().endsWith("-ro")
                         && event.path("backend").asText().equals(primary.endpoint()))

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What stands on top of the page, and of the terminal, in the situations in which somebody looks. */
+/** The summary at the top of the status page and of the terminal, in the situations that make an operator look. */
 class SituationsIT {
     private static final List<String> SITES = List.of("www", "shop", "blog", "wiki", "git", "mail", "cloud", "photos");
 

@@ -92,7 +92,7 @@ class StoppedThreadIT {
         awaitEvent("thread_unstuck", "probe");
         isFedAgain();
         assertThat(Artefact.runIn(directory, "status", "--live").exit()).isZero();
-        // What was under way when it stopped counts against nobody.
+        // Checks that were in flight when the thread froze count against no backend.
         assertThat(says("backend_down", "")).isFalse();
     }
 

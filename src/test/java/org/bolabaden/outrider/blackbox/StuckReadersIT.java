@@ -61,7 +61,7 @@ class StuckReadersIT {
 
     @BeforeEach
     void aSiteAmongManyServices() throws IOException {
-        // The kernel takes the connections, and nobody ever reads them.
+        // The kernel accepts the connections, but this server never reads from them.
         silent = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress());
         one = new Nginx("one", directory, "127.0.0.11", Sidecar.freePort()).start();
         two = new Nginx("two", directory, "127.0.0.12", Sidecar.freePort()).start();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A backend, a peer, a git server, a file's name and whoever answers in the sidecar's place steer nobody's terminal. */
+/** Escape sequences from a backend, a peer, a git server, a file name or a fake sidecar never reach the terminal. */
 class TerminalEscapesIT {
     /** A window's title, the cursor, an eight-bit sequence, the clipboard, a line written over, a text turned round. */
     private static final String HOSTILE =

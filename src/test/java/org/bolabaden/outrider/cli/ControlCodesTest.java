@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whoever is quoted on a terminal does not steer it. */
+/** Control codes in quoted text cannot control the terminal. */
 class ControlCodesTest {
     private final ControlCodes codes = ControlCodes.secret();
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();

@@ -97,7 +97,7 @@ class ComposeTest {
             Map<?, ?> mount = (Map<?, ?>) volume;
             assertThat(mount.get("type")).isEqualTo("bind");
             String source = (String) mount.get("source");
-            // The one file: a socket, which nobody replaces by a rename.
+            // Docker's socket is the only mounted file. That is safe, because it is never replaced by a rename.
             if (!source.equals("/var/run/docker.sock")) {
                 assertThat(here(node, source)).as(name + ": " + source).isDirectory();
                 assertThat((Map<?, ?>) mount.get("bind")).isEqualTo(Map.of("create_host_path", false));

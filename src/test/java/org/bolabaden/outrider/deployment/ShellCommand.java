@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A command as somebody would type it, in words. This is as much of a shell's grammar as the manual needs. */
+/** A shell command, split into words. Parses only as much shell grammar as the manual needs. */
 record ShellCommand(List<String> words) {
     private static final Pattern TOKEN =
             Pattern.compile("\\s+#.*|^#.*|(&&|\\|\\|?|;)|((?:\"[^\"]*\"|'[^']*'|\\$\\([^)]*\\)|[^\\s;|&\"'])+|&)");

@@ -67,7 +67,10 @@ class SharedServicesTest {
                 .satisfies(backend -> assertThat(backend.address()).hasToString("node_1:443"));
     }
 
-    /** Where nobody serves a host, a router with priority 1 says so: it would come first, or as often as not. */
+    /**
+     * A router with priority 1 answers for a host that no node serves. A shared route must not lose to it or tie with
+     * it.
+     */
     @Test
     void aLabelOfTheLowestPriorityIsServedByTheOthersToo() throws Exception {
         Map<NodeName, NodeOffers> words =

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A real bare repository, and the working tree of somebody who pushes to it. */
+/** A real bare repository, and a working tree that pushes to it. */
 public final class GitRepository {
     private final Path root;
     private final Path bare;

@@ -100,7 +100,7 @@ final class Fleet {
         member.planned.clear();
     }
 
-    /** Everybody looks again and again, until nobody has anything to do. */
+    /** Steps all nodes until none has work left. Returns false if 100 rounds are not enough. */
     boolean settle() {
         for (int round = 0; round < 100; round++) {
             boolean idle = true;

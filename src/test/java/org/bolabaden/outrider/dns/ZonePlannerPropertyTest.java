@@ -99,7 +99,7 @@ class ZonePlannerPropertyTest {
         }
     }
 
-    /** Somebody removes everything by hand, again and again. */
+    /** An operator repeatedly deletes all records by hand. */
     @Property(tries = 1_000)
     void aZoneThatWasEmptiedByHandHasARecordAgain(
             @ForAll("happenings") List<Happening> happenings, @ForAll boolean drained) {
@@ -148,7 +148,7 @@ class ZonePlannerPropertyTest {
         assertRight(fleet, zone, byHand);
     }
 
-    /** A dead peer's record goes, the survivors' stay, whoever of them removes it. */
+    /** A dead peer's record is removed and the survivors' records stay, whichever node does the removal. */
     @Property(tries = 1_000)
     void theRecordOfADeadPeerGoesAndNoOther(@ForAll("happenings") List<Happening> happenings) {
         SharedZone zone = new SharedZone()

@@ -105,7 +105,7 @@ public final class DockerStandIn implements AutoCloseable {
                 client.close();
             }
         } catch (IOException gone) {
-            // Whoever asked went away.
+            // The client has closed the connection.
         }
     }
 

@@ -21,8 +21,8 @@ import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.dns.update.CloudflareStandIn;
 
 /**
- * Hosts that somebody has made nodes of by docs/install.md: first one, which grows to three with a Redis and a Sentinel on each. The
- * site of the manual is on the first two. Either is done for the first who asks.
+ * Hosts set up as nodes by following docs/install.md: first one node, then three with a Redis and a Sentinel on each.
+ * The manual's site runs on the first two. Each stage is set up when a test first needs it.
  */
 final class Nodes implements Cluster, AutoCloseable {
     static final String SITE = "www.example.org";

@@ -12,7 +12,7 @@ import java.util.List;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.bolabaden.outrider.dns.update.CloudflareStandIn;
 
-/** Somebody with the manual, who types what stands there and knows nothing else. */
+/** A user who types the manual's commands and knows nothing else. */
 final class Reader {
     private final Path checkout;
     private final Path programs;
@@ -57,10 +57,10 @@ final class Reader {
         return ended.said();
     }
 
-    /** What is said when somebody types that, and Ctrl-C as soon as the other command succeeds. */
+    /** Runs the command, sends Ctrl-C as soon as the command {@code moment} succeeds, and returns the output. */
     String interrupts(DockerHost host, String command, String moment) {
-        // Only a job of its own has a process group to be interrupted; and whoever runs in the background ignores the
-        // signal.
+        // set -m gives the job its own process group to interrupt. env restores SIGINT, which background processes
+        // ignore.
         Debian.Ended ended = tries(host, """
             set -m
             env --default-signal=INT %s 2>&1 &

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The services.yaml of the nodes, as somebody edits it. */
+/** Edits the nodes' services.yaml as an operator would. */
 record Registry(Path file) {
     private static final Pattern ADVISED = Pattern.compile("(?m)^    (.*)\n");
     private static final Pattern SECTION = Pattern.compile("(?m)^(\\w+:)\n((?: .*\n)+)");

@@ -33,7 +33,7 @@ final class Bench implements AutoCloseable {
         this.limit = limit;
     }
 
-    /** What somebody wants to have tried. */
+    /** The code to run and measure. */
     @FunctionalInterface
     interface Attempt {
         Reading run() throws Exception;

@@ -12,7 +12,7 @@ import org.bolabaden.outrider.fuzz.ProxyFile.Proxy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Parsers that are broken on purpose: what nobody catches here, nobody would catch there. */
+/** Uses deliberately broken parsers: a fault that the detector misses here, it would miss in real ones too. */
 class FailureDetectorTest {
     private static final byte[] INPUT = "input".getBytes(StandardCharsets.UTF_8);
 

@@ -48,7 +48,7 @@ final class ProxyFileLines {
     Optional<String> strange(ProxyFile file) {
         for (String line : file.text().split("\n", -1)) {
             String bare = line.strip();
-            // A line break of any other kind is nobody's: some reader could take it for one.
+            // Outrider writes no line break other than \n: a parser could start a new line at one.
             boolean strange = !VisibleLine.is(line) || bare.startsWith(Hostile.INJECTED);
             if (strange || (!bare.isEmpty() && !isOurs(file, bare))) {
                 return Optional.of(bare);

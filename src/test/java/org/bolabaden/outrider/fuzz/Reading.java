@@ -17,12 +17,12 @@ public record Reading(boolean accepted, List<String> told, List<ProxyFile> files
         files = List.copyOf(files);
     }
 
-    /** Taken, and nobody is told anything. */
+    /** The input was accepted, without messages. */
     public static Reading taken() {
         return new Reading(true, List.of(), List.of());
     }
 
-    /** Taken or not; nobody is told why. */
+    /** The input was accepted or refused, without messages. */
     public static Reading of(boolean accepted) {
         return new Reading(accepted, List.of(), List.of());
     }

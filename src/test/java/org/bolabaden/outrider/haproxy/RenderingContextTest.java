@@ -22,7 +22,7 @@ import org.bolabaden.outrider.render.TraefikModel;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Ports without an address are bound for IPv4 and IPv6, where nobody else has the latter. */
+/** A port without an address is bound for IPv4, and for IPv6 unless another program has it there. */
 class RenderingContextTest {
     private static final String OURS = "# Rendered by Outrider from the http services\n";
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** HAProxy's own check, as the built-in templates have it, takes out the dead and nobody whom Outrider's check passes. */
+/** HAProxy's own check in the built-in templates removes dead servers, but none that passes Outrider's check. */
 @Tag("slow")
 class SafetyNetTest {
     private static final String PAGE = "HTTP/1.1 200 OK\r\nContent-Length: 5\r\nConnection: close\r\n";

@@ -121,7 +121,7 @@ class ServerDiffPropertyTest {
                         Arbitraries.of(Role.values()),
                         address)
                 .as(Wish::new);
-        // Somebody is listed: a service without backends is left alone.
+        // At least one server must be listed: a service without backends is left alone.
         return wish.list().ofSize(SERVERS).filter(list -> list.stream().anyMatch(Wish::listed));
     }
 
@@ -170,7 +170,7 @@ class ServerDiffPropertyTest {
                 stats.put(ref(i), stats(ref(i), is.backup()));
             }
         }
-        // A foreign server keeps the backend there, and is nobody's business.
+        // A manually added server keeps the backend in existence. Outrider must leave that server alone.
         ServerRef foreign = new ServerRef(POOL, "by-hand");
         servers.put(foreign, server(foreign, new Found(true, 0, 1, 1, 0, false, 9)));
         return new ActualState(new WorkerInfo(1, "3.2", 1), servers, stats, Map.of());
@@ -187,7 +187,7 @@ class ServerDiffPropertyTest {
                 is.weight(),
                 100,
                 Optional.empty(),
-                // Without a check nobody is down.
+                // Outside maintenance, a server can only be down if it has a check.
                 !maint && is.operational() == 0 ? is.checkBits() | 2 : is.checkBits(),
                 0,
                 0);

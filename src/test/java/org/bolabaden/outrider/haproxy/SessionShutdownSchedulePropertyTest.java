@@ -28,7 +28,7 @@ class SessionShutdownSchedulePropertyTest {
     private static final long MILLI = 1_000_000;
     private static final long AFTERWARDS = Duration.ofSeconds(20).toMillis();
 
-    /** After a pause, that happens; {@code server} 0 to 2 is offered then, 3: nobody. */
+    /** An event after a pause. {@code server} 0 to 2 is the server offered then; 3 means none. */
     record Happening(long pauseMillis, int server, boolean reload, List<Arrival> sessions) {}
 
     /** A session to that server, in an old worker or not, which takes so long to end once it was cut. */

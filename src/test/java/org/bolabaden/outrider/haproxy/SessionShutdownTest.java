@@ -337,7 +337,7 @@ class SessionShutdownTest {
                 .backend(
                         REDIS,
                         "server a:1 127.0.0.1:" + a.port() + " check inter 10s",
-                        // Nobody listens at the check's port.
+                        // The check's port is closed.
                         "server b:2 127.0.0.1:" + b.port() + " check port 1 inter 10s fall 3 backup disabled")
                 .masterWorker()
                 .start();

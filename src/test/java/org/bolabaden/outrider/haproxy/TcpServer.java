@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A server on loopback that sends back what it gets, and keeps it; or one that nobody can connect to, for a while. */
+/** An echo server on loopback that records what it receives. It can start in a state in which connecting hangs. */
 final class TcpServer implements AutoCloseable {
     private final ServerSocket listening;
     private final List<SocketChannel> fillers = new ArrayList<>();
@@ -30,7 +30,7 @@ final class TcpServer implements AutoCloseable {
         return server;
     }
 
-    /** Its backlog is full, so that the kernel drops whoever wants to connect, until {@link #open}. */
+    /** Returns a server with a full backlog: the kernel drops connection attempts until {@link #open}. */
     static TcpServer stuck() throws IOException {
         TcpServer server = new TcpServer(1);
         for (int i = 0; i < 5; i++) {

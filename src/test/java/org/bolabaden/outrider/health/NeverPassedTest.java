@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A check that has never passed takes out nobody who answers. */
+/** A check that has never passed does not take out a backend that answers. */
 class NeverPassedTest {
     private static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
     private static final Judgement JUDGEMENT = new Judgement(

@@ -12,7 +12,7 @@ class TimeoutStreakTest {
     private static final Verdict UP = new Verdict(Verdict.Status.UP, NOW, "a test says so", Optional.empty());
     private static final TimeoutStreak ROW = TimeoutStreak.begun(NOW, UP);
 
-    /** Somebody was asked, and answered at once. */
+    /** Evidence that node2 was asked at that time and answered at once. */
     private static ReachabilityEvidence answered(Instant asked) {
         return new ReachabilityEvidence("node2", asked, asked.plusMillis(1));
     }

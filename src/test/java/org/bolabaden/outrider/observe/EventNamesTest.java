@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whoever wants to hear of an event finds it in the documentation, and may name it in watcher.yaml. */
+/** Every event is documented and can be named in watcher.yaml. */
 class EventNamesTest {
     private static final Pattern TOLD = Pattern.compile("Event\\.(info|warn|error)\\(\\s*\"([a-z0-9_]+)\"");
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Without Quarkus' settings each expression of a template is logged, and kept in case a handler should come. */
 public final class QuietTemplates implements BeforeAllCallback {
-    // Loggers that nobody holds are forgotten, with their levels.
+    // Keeps a reference: an unreferenced logger is garbage-collected and loses its level.
     private static final Logger TEMPLATES = Logger.getLogger("io.quarkus.qute");
 
     @Override

@@ -7,7 +7,7 @@ import java.util.Base64;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** What was read as a secret is in no message, in whatever form somebody says it back. */
+/** A secret that was read appears in no message, in whatever form a server echoes it. */
 class SecretsInUseTest {
     private static final String SECRET = "kR7w/Zq\"t9+Lm2x";
 

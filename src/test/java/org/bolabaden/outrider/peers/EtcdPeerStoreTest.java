@@ -133,7 +133,7 @@ class EtcdPeerStoreTest {
                         && first.registry("node2").equals("b"));
         two.publish(Ears.view("node2", "c"));
         await().atMost(SOON).until(() -> first.registry("node2").equals("c"));
-        // Its checks stand still, so that nobody publishes: the lease ends.
+        // node2 publishes nothing more, as if its checks had stalled, so its lease expires.
         await().atMost(SOON).until(() -> first.isAbsent("node2"));
         assertThat(second.isAbsent("node1")).isFalse();
         two.publish(Ears.view("node2", "d"));

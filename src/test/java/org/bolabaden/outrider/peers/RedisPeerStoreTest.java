@@ -117,7 +117,7 @@ class RedisPeerStoreTest {
         two.publish(Ears.view("node2", "b"));
         await().atMost(SOON).until(() -> first.registry("node2").equals("b") && !first.isAbsent("node2"));
 
-        // It goes on asking, but its checks stand still, so that nobody publishes.
+        // node2 keeps polling the store but publishes nothing more, as if its checks had stalled.
         await().atMost(SOON).until(() -> first.isAbsent("node2"));
 
         two.publish(Ears.view("node2", "b"));

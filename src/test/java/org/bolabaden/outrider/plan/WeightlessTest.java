@@ -10,7 +10,9 @@ import org.bolabaden.outrider.registry.TestBackends;
 import org.bolabaden.outrider.registry.Weight;
 import org.junit.jupiter.api.Test;
 
-/** A backend of weight 0 is listed and checked, and serves nobody: it is no reason to keep somebody else from serving. */
+/**
+ * A backend of weight 0 is listed and checked but gets no traffic, so it must not keep another backend from serving.
+ */
 class WeightlessTest {
     private static final Backend IDLE = TestBackends.backend("site", "node1", 80, false, Weight.ZERO);
     private static final Backend OTHER = Situation.peer("node2");

@@ -67,7 +67,7 @@ final class EngineFixture implements AutoCloseable {
         engine.replace(List.of(backends));
     }
 
-    /** A port of 127.0.0.1 where nobody listens. */
+    /** Returns a closed port of 127.0.0.1. */
     static int closedPort() {
         return FreePorts.next();
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks over gRPC, of a server that everybody uses and of some that nobody should. */
+/** gRPC checks against the standard server and against misbehaving ones. */
 @Tag("slow")
 class GrpcCheckTest {
     private static final Duration LONG = Duration.ofSeconds(20);

@@ -146,7 +146,7 @@ class ResolverTest {
                 engine.check(seldom);
                 return asked.get() > 1;
             });
-            // Nobody asks any more, and the next regular check is minutes away.
+            // The test triggers no more checks, and the next regular one is minutes away.
             await().until(() -> engine.results
                     .of(backend)
                     .getLast()

@@ -37,7 +37,7 @@ class TcpCheckTest {
         engine.close();
     }
 
-    /** Says that to whoever connects, without being asked, and closes or waits. */
+    /** Starts a server that greets each client with these words, and then closes or waits. */
     static ServerSocket greeting(String words, boolean closes) throws IOException {
         return greeting(words, closes, new AtomicInteger());
     }
@@ -123,7 +123,7 @@ class TcpCheckTest {
 
     @Test
     void aPortThatHangsUpAtOnceIsNoLifeAndOneThatWaitsOrSpeaksIs() throws Exception {
-        // As Docker's forwarder does when nobody is behind it.
+        // Docker's port forwarder hangs up at once when the container does not listen.
         try (ServerSocket forwarder = greeting("", true);
                 ServerSocket waiting = greeting("", false);
                 ServerSocket speaking = greeting("220 mail.example ESMTP\r\n", false)) {
@@ -181,7 +181,7 @@ class TcpCheckTest {
             Backends elsewhere = Backends.at("192.0.2.1", 9).timeout(LONG).checkAt("127.0.0.1", server.getLocalPort());
             assertThat(engine.outcome(elsewhere.tcp())).isEqualTo("passed");
             assertThat(engine.outcome(elsewhere.expect("ready"))).isEqualTo("passed");
-            // Whoever sends sessions to what a check connected to must not send them to this host.
+            // The result's address is used to route sessions, so it must not name a host that is only checked.
             assertThat(engine.check(elsewhere).address()).isEmpty();
         }
     }

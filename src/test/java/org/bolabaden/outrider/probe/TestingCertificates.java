@@ -63,7 +63,7 @@ public final class TestingCertificates {
         return keys.getKeyManagers();
     }
 
-    /** Trusts the authority and nobody else. */
+    /** Returns a context that trusts only the test authority. */
     SSLContext trust() throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, authority(), null);

@@ -51,7 +51,7 @@ public final class FreePorts {
         }
     }
 
-    /** One where nobody listens on 127.0.0.1. */
+    /** Returns a port that has no listener on 127.0.0.1. */
     public static int next() {
         for (int attempt = 0; attempt < EACH; attempt++) {
             int port = OURS.first + Math.floorMod(OURS.given.getAndIncrement(), EACH);

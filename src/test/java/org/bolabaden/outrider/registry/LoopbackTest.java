@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nothing is looked up and nobody is connected to. */
+/** These tests resolve no name and open no connection. */
 class LoopbackTest {
     private static final RegistryRights WITHOUT = RegistryRights.NOTHING;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whoever wrote files for a release, reads its events or has its state goes on with them. */
+/** The configuration files, events and saved state of a release still work with this build. */
 @Tag("slow")
 class ReleasedFilesTest {
     @TempDir

@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
- * What a JSON Schema allows, one line for each thing that somebody may lean on: a key, a type that it may have, a word that it
- * may be, and that it may be left out.
+ * Flattens a JSON Schema into one line for each fact that a user may depend on: a key, an allowed type, an allowed
+ * value, or that the key is optional.
  */
 public final class SchemaLines {
     /** How a line about a key ends that need not be there. */

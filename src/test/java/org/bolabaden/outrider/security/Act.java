@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.security;
 
-/** What somebody could want to do here: a column of the table. */
+/** A goal of an attacker: one column of the security table. */
 enum Act {
     READ("read status, page, metrics"),
     DRAIN("drain, reload"),

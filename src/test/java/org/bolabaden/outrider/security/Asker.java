@@ -7,9 +7,9 @@ import java.util.List;
 import org.bolabaden.outrider.blackbox.Namespaces;
 
 /**
- * Somebody with a client, on a host of the network.
+ * A user with an HTTP client on a host of the test network.
  *
- * @param user the number of the machine's user that he is
+ * @param user the uid that the client runs as
  */
 record Asker(Namespaces network, String host, int user) {
     private static final int ROOT = 0;

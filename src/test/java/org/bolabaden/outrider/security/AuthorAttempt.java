@@ -14,10 +14,10 @@ import java.util.function.BooleanSupplier;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * What can be tried by somebody whose services.yaml reaches the node.
+ * The attacks open to an author whose services.yaml reaches the node.
  *
- * @param host where he has servers of his own
- * @param address of that host
+ * @param host the host of the author's own servers
+ * @param address the address of that host
  */
 record AuthorAttempt(Asker host, String address) {
     private static final Duration SOON = Duration.ofSeconds(10);

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What can be tried by a backend that the node checks: it sends whoever asks to the node's own interface, keeps what it is
- * told, and answers without end.
+ * The attacks open to a backend that the node checks: it redirects to the node's own API, records the requests, and
+ * never finishes its answer.
  *
- * @param host where it runs
- * @param address of that host
+ * @param host the host of the backend
+ * @param address the address of that host
  */
 record BackendAttempt(Asker host, String address) {
     Set<Act> on(GuardedNode node) throws IOException {

@@ -141,7 +141,7 @@ final class GuardedNode implements AutoCloseable {
         return name;
     }
 
-    /** A port of somebody else's host for what is tried on this node, as others are for the other node. */
+    /** Returns a port for a server on the attacker's host. The locked and the open node get different ports. */
     int portOfSomebody(int which) {
         return (locked ? 9_100 : 9_000) + which;
     }
@@ -166,7 +166,7 @@ final class GuardedNode implements AutoCloseable {
         return sidecar;
     }
 
-    /** The services, as its fleet has them, and what somebody adds to them. */
+    /** Writes the fleet's services.yaml, followed by {@code more}, for this node and its peer. */
     void site(String more) {
         String registry = """
                 version: 1
@@ -238,7 +238,7 @@ final class GuardedNode implements AutoCloseable {
         return drained && undrained && hearsItsPeer();
     }
 
-    /** Drains the site on the other node, as somebody does who has that one. */
+    /** Drains the site on the peer, as an attacker who controls the peer would. */
     void drainFromThePeer() {
         List<String> command = new ArrayList<>(Artefact.command("drain", SITE, "--force"));
         command.addAll(List.of("--config", peer.directory().toString()));

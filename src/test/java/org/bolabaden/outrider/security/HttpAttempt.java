@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What can be tried by somebody who reaches the interface.
+ * The attacks open to a client that reaches the HTTP API.
  *
- * @param asker who
- * @param bases the ways that lead there
- * @param guises what he says of himself; one after the other is tried
- * @param sees whether what came back is his to read
+ * @param asker the client
+ * @param bases the base URLs that lead to the API
+ * @param guises sets of request headers, tried one after the other
+ * @param sees whether the attacker can read a given answer
  */
 record HttpAttempt(Asker asker, List<String> bases, List<List<String>> guises, Predicate<Asker.Answer> sees) {
     private static final List<String> PAGES = List.of(

@@ -19,7 +19,7 @@ final class SecurityTable {
 
     private SecurityTable() {}
 
-    /** What somebody achieved on the node without locks, and on the one with all of them. */
+    /** The goals that an attacker reached on the node without locks, and on the node with all of them. */
     record Achieved(Set<Act> open, Set<Act> locked) {
         /** The word of the table for that. */
         String word(Act act) {

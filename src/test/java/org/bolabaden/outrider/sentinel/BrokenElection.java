@@ -35,7 +35,7 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
             return FailoverRules.decide(sized(now, now.voices().size()), listed);
         }
     },
-    /** Counts everybody who is heard, whoever they are. */
+    /** Counts every sentinel that it hears, member or not. */
     WITH_ANYBODY_A_MEMBER {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
@@ -45,7 +45,7 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
                     new FailoverInput(roster, now.heard(), now.roles(), now.standing(), now.now()), listed);
         }
     },
-    /** Asks nobody whether it is a master. */
+    /** Takes every listed server for a master, without asking ROLE. */
     WITHOUT_ROLE {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
@@ -63,7 +63,7 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
             return FailoverRules.decide(roles(now, all), listed);
         }
     },
-    /** Whoever says master is it. */
+    /** Offers any listed server that reports the role master. */
     BY_ROLE_ALONE {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
@@ -77,7 +77,7 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
                     .orElse(new FailoverDecision.Keep("nobody says so"));
         }
     },
-    /** Takes over what a single sentinel leads, whoever voted. */
+    /** Follows a failover that one sentinel leads, without counting its votes. */
     WITHOUT_COUNTING_VOTES {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {
@@ -121,7 +121,7 @@ enum BrokenElection implements BiFunction<FailoverInput, Set<Endpoint>, Failover
             return FailoverRules.decide(standing(now, now.standing().withoutStale(any -> true)), listed);
         }
     },
-    /** Waits for good for whoever names the latest epoch. */
+    /** Waits for ever for the sentinel that names the latest epoch. */
     WITHOUT_OUTLIERS {
         @Override
         public FailoverDecision apply(FailoverInput now, Set<Endpoint> listed) {

@@ -188,7 +188,9 @@ class FailoverFaultsTest {
         }
     }
 
-    /** The first sentinel is reached through the relay, by the others as well: nobody tells of another way to it. */
+    /**
+     * Makes the first sentinel announce the relay's port, so that the other sentinels do not reveal its direct address.
+     */
     private static List<Endpoint> through(SentinelRelay relay, RedisFleet fleet) {
         List<SentinelProcess> others = fleet.sentinels().subList(1, 3);
         String port = "" + relay.place().port();

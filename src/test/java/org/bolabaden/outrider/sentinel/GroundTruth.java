@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the sentinels really did, whoever heard of it. Sets of sentinels are bits. */
+/** Records what the sentinels really did, whether or not Outrider heard of it. Sets of sentinels are bit masks. */
 final class GroundTruth {
     private record Failover(int leader, long epoch) {}
 

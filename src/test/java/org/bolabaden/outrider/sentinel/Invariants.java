@@ -30,7 +30,7 @@ final class Invariants implements SimulatedOutrider.Witness {
     // An answer of ROLE counts for 1.5 s, and has a second at the most to arrive here.
     private static final long FRESH = 1_500;
 
-    // Whoever has said nothing for that long will not say anything soon.
+    // A Redis that has been silent for this many milliseconds counts as gone.
     private static final long GONE = 10_000;
 
     private final World world;

@@ -57,7 +57,7 @@ final class PeerAnswers {
         return votes;
     }
 
-    /** Who has the most votes; {@link #NOBODY}: none has any. */
+    /** Returns the index with the most votes, or {@link #NOBODY} if there are no votes. */
     static int most(int[] votes) {
         int best = NOBODY;
         for (int i = 0; i < votes.length; i++) {

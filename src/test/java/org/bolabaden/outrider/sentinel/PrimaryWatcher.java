@@ -65,7 +65,7 @@ final class PrimaryWatcher implements Consumer<Map<ServiceName, Primary>> {
         return seen.size();
     }
 
-    /** Who was offered, one after the other; empty: nobody. */
+    /** Returns the offered primaries in order. An empty entry means that none was offered. */
     synchronized List<Optional<BackendId>> offers() {
         List<Optional<BackendId>> offers = new ArrayList<>();
         seen.stream()
@@ -81,7 +81,7 @@ final class PrimaryWatcher implements Consumer<Map<ServiceName, Primary>> {
         assertThat(wrong).as("of " + seen).isEmpty();
     }
 
-    /** The same, and whoever was replaced was offered again at a later epoch only. */
+    /** Like {@link #assertNothingWrong}; also, a replaced primary was offered again only at a later epoch. */
     synchronized void assertNeverBack() {
         assertNothingWrong();
         assertThat(returned).as("of " + seen).isEmpty();

@@ -18,7 +18,7 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.junit.jupiter.api.Test;
 
-/** Who is the primary where nobody but the servers themselves can tell. */
+/** Detecting the primary without sentinels, from the roles that the servers report. */
 class RolePrimaryDetectorTest {
     private static final ServiceName SERVICE = new ServiceName("redis-main");
     private static final Endpoint A = new Endpoint("node1", 6_379);

@@ -85,7 +85,8 @@ record Schedule(
         }
         faults.sort(Comparator.comparingLong(Fault::at));
         boolean alias = random.nextInt(6) == 0;
-        // That two names which nobody answers are one sentinel, nobody can know.
+        // The sentinel with two names is never the silent one: without an answer, Outrider cannot know that both names
+        // are one sentinel.
         int silent = random.nextInt(8) == 0 ? random.nextInt(sentinels) : -1;
         silent = alias && silent == 0 ? 1 : silent;
         return new Schedule(

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.registry.Endpoint;
 
-/** Stands before a sentinel, passes everything on, and says more than the sentinel does to whoever has subscribed. */
+/** A proxy in front of a sentinel. It forwards everything, and can send extra messages to subscribers. */
 final class SentinelRelay implements AutoCloseable {
     private final int sentinel;
     private final ServerSocket listening;

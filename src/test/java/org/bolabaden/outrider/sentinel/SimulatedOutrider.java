@@ -74,7 +74,7 @@ final class SimulatedOutrider {
 
     void setClock(long millis) {
         offset += millis;
-        // Nobody is silent for longer than it is listened to.
+        // After a clock jump, each server's silence is counted from now.
         Arrays.fill(answered, world.now());
     }
 

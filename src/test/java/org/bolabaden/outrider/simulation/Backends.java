@@ -10,7 +10,7 @@ final class Backends {
     /** How a process is. */
     enum Health {
         WELL,
-        /** Nobody listens. */
+        /** Its port is closed. */
         REFUSES,
         /** It accepts and says nothing. */
         HANGS,

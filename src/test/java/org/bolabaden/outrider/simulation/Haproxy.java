@@ -83,7 +83,7 @@ final class Haproxy {
         return version * 1_000_000_007L + current.map(Worker::changes).orElse(0L);
     }
 
-    /** When something last happened to it that nobody commanded. */
+    /** Returns when it was last disturbed, such as by a crash or a reload. */
     long disturbedAt() {
         return disturbedAt;
     }
@@ -127,7 +127,7 @@ final class Haproxy {
         disturbed();
     }
 
-    /** Somebody reloads it by a signal. */
+    /** Reloads it as an operator does with a signal. */
     void reloadByHand() {
         if (current.isPresent()) {
             reload(() -> {});

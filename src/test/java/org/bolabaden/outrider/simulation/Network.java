@@ -82,7 +82,7 @@ final class Network {
         }
     }
 
-    /** Since when a host reaches nobody and nobody reaches it; 0: it does. */
+    /** Returns since when the host has been cut off from all others, or 0 if it is not. */
     long cutOffSince(int host) {
         return wholeCutSince[host];
     }

@@ -100,7 +100,7 @@ final class Rules {
         }
     }
 
-    /** Rule 1, fail static: from now on, until the node has a sidecar again, nobody tells its HAProxy anything. */
+    /** Rule 1, fail static: the node's HAProxy must get no changes from now until its sidecar runs again. */
     void stops(Node node) {
         Seen last = of(node);
         last.stopped = true;
@@ -205,8 +205,8 @@ final class Rules {
     }
 
     /**
-     * Rule 4, never empty by accident: while a node reaches nobody, a pool that served before goes on serving, if all of its
-     * backends have been well all the time.
+     * Rule 4, never empty by accident: while a node is cut off, a pool that served before keeps serving, provided that
+     * all its backends stayed healthy.
      */
     private void notEmptyWhileCutOff(Node node, Seen last) {
         long since = world.network().cutOffSince(node.number());
@@ -219,7 +219,7 @@ final class Rules {
             last.cutOff = since;
             last.servingAtCut = untroubled(node, worker.get(), since);
         }
-        // Whoever drains takes it away himself, also when a sidecar that starts meanwhile calls it down.
+        // A drained pool is empty on purpose, even if a sidecar that starts meanwhile reports it as down.
         last.servingAtCut.removeIf(pool -> isDrained(worker.get(), pool));
         Set<String> serving = worker.get().servingNow().keySet();
         for (String pool : last.servingAtCut) {

@@ -2,7 +2,10 @@ package org.bolabaden.outrider.simulation;
 
 import java.util.function.LongSupplier;
 
-/** What is a thread's loop in the product: turns, one at a time, each as soon as the last one allows or somebody asks. */
+/**
+ * Simulates the loop of a product thread. Turns run one at a time, after the delay that the last turn returned or on
+ * request.
+ */
 final class SimulatedLoop {
     private static final long SHORTEST = 1_000;
 

@@ -71,7 +71,7 @@ public interface SimulatedMachine extends EventSink {
         BELIEVES_ONE_SENTINEL,
         /** The zone is changed without a look at what others do. */
         REMOVES_THE_LAST_RECORD,
-        /** Nobody judges what is written. */
+        /** Files are written without validation. */
         WRITES_UNVALIDATED,
         /** An event holds what a file of the configuration has. */
         TELLS_A_SECRET,

@@ -398,7 +398,7 @@ public final class SimulatedSidecar {
         return driver;
     }
 
-    /** Whether somebody talks to HAProxy right now, so that it is between two states. */
+    /** Returns true while the sidecar talks to HAProxy, which may then be between two states. */
     public boolean applying() {
         return applying.busy();
     }

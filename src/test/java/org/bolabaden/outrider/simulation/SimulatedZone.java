@@ -74,7 +74,10 @@ final class SimulatedZone {
         };
     }
 
-    /** What a reckless node takes the zone for: its own record is announced to go, and somebody else's always stays. */
+    /**
+     * The zone as a reckless node sees it: its own record is already marked as leaving, and another node's record
+     * always remains.
+     */
     private static List<ZoneRecord> imagined(String node, List<ZoneRecord> found) {
         List<ZoneRecord> all = new ArrayList<>();
         for (ZoneRecord record : found) {

@@ -75,7 +75,7 @@ final class Simulation {
                 .findFirst();
     }
 
-    /** All that somebody needs to find out what went wrong. */
+    /** Describes a violation, with the smallest failing schedule and the command that reproduces it. */
     static String report(Schedule schedule, Violation broken) {
         Schedule small = shrunk(schedule, Optional.empty());
         Violation simplest = run(small, Optional.empty()).broken().orElse(broken);

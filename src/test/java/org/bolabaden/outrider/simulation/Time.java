@@ -8,8 +8,9 @@ import java.util.PriorityQueue;
 import org.bolabaden.outrider.simulation.disk.ProcessEnded;
 
 /**
- * What is to happen when, in nanoseconds. Whoever has to wait in the middle of what he does is spawned: he has a {@link SimulatedThread}
- * of his own, and others go on while he waits. One of all runs at any moment, so that chance and order are the seed's alone.
+ * The simulated clock and its event queue, in nanoseconds. A task that has to block is spawned on its own {@link
+ * SimulatedThread}, and other tasks run while it waits. Only one task runs at a time, so the seed alone decides chance
+ * and order.
  */
 final class Time implements AutoCloseable {
     private record Due(long at, long order, Runnable what) implements Comparable<Due> {
@@ -113,7 +114,7 @@ final class Time implements AutoCloseable {
             try {
                 due.what().run();
             } catch (ProcessEnded ended) {
-                // Whoever it was, he does nothing more.
+                // The task's simulated process has ended, so the task ends too.
             }
             if (!over) {
                 after.run();

@@ -84,7 +84,10 @@ class EdgeRoutersTest {
         assertThat(priorities(backend -> true, service)).containsExactly(below, below, below);
     }
 
-    /** The label's list takes the node for the visitor, and would let in whoever comes by it. */
+    /**
+     * The label's allow list sees the forwarding node's address, and would admit every client that comes through that
+     * node.
+     */
     @Test
     void aNodeThatDoesNotKnowTheListOfALabelGetsNothingOfIt() {
         Table http = read(DiscoveredServices.of(SHOP)

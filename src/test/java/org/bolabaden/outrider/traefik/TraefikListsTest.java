@@ -44,7 +44,7 @@ class TraefikListsTest {
                             .toList();
             assertThat(seen.call()).isEmpty();
 
-            // Whoever read all of it would find this one, on the last page.
+            // A full read of the list would find this router on the last page.
             ours[0] = "zz";
             traefik.write("outrider.yaml", routers(ours));
             traefik.awaitRouter("zz");

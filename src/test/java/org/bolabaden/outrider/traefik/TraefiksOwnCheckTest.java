@@ -20,7 +20,7 @@ import org.bolabaden.outrider.registry.StatusRanges;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The check that our file has Traefik make takes out nobody whom Outrider's own check passes. */
+/** The check that our file configures in Traefik removes no backend that passes Outrider's own check. */
 @Tag("slow")
 class TraefiksOwnCheckTest {
     private static final String HINTED = "HTTP/1.1 103 Early Hints\r\nLink: </a.css>; rel=preload\r\n\r\n"

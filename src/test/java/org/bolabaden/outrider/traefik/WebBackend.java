@@ -61,7 +61,9 @@ final class WebBackend implements AutoCloseable {
         return List.copyOf(checks);
     }
 
-    /** From now on connections are refused, and whoever kept one knows that it has ended: nothing is in flight on it. */
+    /**
+     * Refuses new connections, and waits until clients have closed their kept ones, so that no request is in flight.
+     */
     void stop() {
         server.stop(0);
         await().until(() -> Stream.of("tcp", "tcp6").noneMatch(this::isConnected));

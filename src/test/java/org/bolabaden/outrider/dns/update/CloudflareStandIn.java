@@ -63,7 +63,7 @@ public final class CloudflareStandIn implements AutoCloseable {
             this.afterwards = afterwards;
         }
 
-        /** Waits until somebody makes the call. */
+        /** Waits until the call arrives. */
         public void awaitCall() throws InterruptedException {
             if (!arrived.await(60, TimeUnit.SECONDS)) {
                 throw new AssertionError("nobody made the call");

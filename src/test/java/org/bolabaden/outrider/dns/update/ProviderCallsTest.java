@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Over TLS, with a certificate that nobody trusts. */
+/** Calls to a provider over TLS, where the server's certificate is not trusted. */
 @Tag("slow")
 class ProviderCallsTest {
     private static final char[] PASSWORD = "changeit".toCharArray();

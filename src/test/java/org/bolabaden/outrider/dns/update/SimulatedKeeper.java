@@ -13,7 +13,7 @@ public final class SimulatedKeeper {
     public enum Outcome {
         /** The zone is as it should be, or waits for others. */
         SETTLED,
-        /** The provider failed, or somebody else changed the zone all the time. */
+        /** The provider failed, or another writer kept changing the zone. */
         FAILED
     }
 

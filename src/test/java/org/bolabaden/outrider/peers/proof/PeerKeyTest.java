@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** What proves that somebody knows the token; the values are computed by other means, for all releases have to agree on them. */
+/**
+ * The proof that a peer knows the token. The expected values are computed independently, because all releases must
+ * agree on them.
+ */
 class PeerKeyTest {
     private static final PeerKey KEY = PeerKey.of("correct horse battery staple");
     private static final Question QUESTION = new Question("node2", "nonce-1", "random-1");

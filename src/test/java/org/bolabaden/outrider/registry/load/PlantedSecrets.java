@@ -24,10 +24,10 @@ final class PlantedSecrets {
     }
 
     /**
-     * A secret.
+     * A planted secret.
      *
-     * @param written as it is pasted
-     * @param hidden what nobody may learn of it
+     * @param written the text as it is pasted
+     * @param hidden the part that must not appear in any output
      */
     record Secret(String written, String hidden) {
         /** Six successive characters of it that the text has; empty: none. */

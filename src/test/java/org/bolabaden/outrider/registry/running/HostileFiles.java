@@ -162,7 +162,7 @@ public final class HostileFiles {
                         < 0;
     }
 
-    /** A URL that somebody got wrong, with what is secret in it, in a key whose URLs may have such. */
+    /** Returns a file with a malformed URL that contains a secret, under a key whose URLs may contain secrets. */
     private static byte[] withSecretUrl(RandomGenerator random, Corpus corpus) {
         String place = SECRET_PLACES.get(random.nextInt(SECRET_PLACES.size()));
         boolean whole = place.startsWith("notify");

@@ -41,7 +41,7 @@ public final class Disk {
     /** Changes of names that survive together or not at all. */
     private record Step(List<Entry> entries) {}
 
-    /** That a name in a directory is that one's; null: nobody's. */
+    /** Binds a name in a directory to a node; a null node removes the name. */
     private record Entry(Node in, String name, Node is) {}
 
     private final Random random;

@@ -89,7 +89,7 @@ record DiskAttributes(Disk.Node node) implements PosixFileAttributes {
 
         @Override
         public void setTimes(FileTime modified, FileTime accessed, FileTime created) {
-            // Nobody looks at them.
+            // The simulation does not read file times.
         }
 
         @Override

@@ -4,7 +4,7 @@ package org.bolabaden.outrider.simulation.disk;
 public final class ProcessEnded extends Error {
     private static final long serialVersionUID = 1;
 
-    /** Without a trace: nobody looks at it. */
+    /** Has no stack trace, because it would never be read. */
     public ProcessEnded() {
         super("the process has ended", null, false, false);
     }
