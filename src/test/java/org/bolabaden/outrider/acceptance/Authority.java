@@ -65,12 +65,12 @@ public final class Authority {
                         "subjectAltName=IP:" + PublicDns.ADDRESS);
     }
 
-    /** The certificate of its own door. */
+    /** The TLS certificate of Pebble's own ACME endpoint. */
     public Path own() {
         return directory.resolve("own.pem");
     }
 
-    /** The root of what it signs, which visitors trust. */
+    /** The root of the issued certificates, which visitors trust. */
     public Path root() {
         return directory.resolve("root.pem");
     }

@@ -2,14 +2,14 @@ package org.bolabaden.outrider.acceptance;
 
 import java.util.List;
 
-/** Nodes with visitors, to whom things happen. */
+/** Nodes under load, on which a {@link Scenario} runs. */
 public interface Cluster {
-    /** Waits until nothing is wrong anywhere, so that what comes next can be told from what was before. */
+    /** Waits until all nodes are healthy, so that one fault does not affect the measurement of the next. */
     void awaitWell();
 
     Traffic traffic();
 
-    /** How many writes of these were acknowledged, and are gone. */
+    /** Counts the writes among these requests that were acknowledged and then lost. */
     long lostWrites(List<Request> visits);
 
     Report report();

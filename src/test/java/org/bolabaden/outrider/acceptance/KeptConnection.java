@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A connection for one request after the other. */
+/** An HTTP keep-alive connection. */
 final class KeptConnection {
     private static final int MOST_REQUESTS = 1_000;
 
@@ -36,8 +36,8 @@ final class KeptConnection {
     }
 
     /**
-     * What came back, as {@link Request#outcome} has it; nothing when the connection had been closed since the request before, and
-     * the request has to be made over another one, as browsers do.
+     * Sends a request and returns its {@link Request#outcome}. Returns empty if the connection was closed since the
+     * last request; the caller then retries on another one, as browsers do.
      */
     Optional<String> ask() {
         boolean answered = false;

@@ -29,11 +29,11 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * The public, as a program of its own on a host of its own: asks for sites and writes to a Redis, at a steady pace whatever comes
- * back, and says on standard output what became of each request, as {@link Request} reads it.
+ * Simulates the public, as a separate program on its own host. It requests sites and writes to Redis at a steady rate,
+ * whatever the answers. It prints each result on standard output in the format that {@link Request} parses.
  *
- * <p>It does what a browser does and no more: takes the addresses that the DNS names, tries the next one when a connection
- * cannot be made, and once connected takes what it gets. Nothing that was sent is sent twice.
+ * <p>It does no more than a browser: it takes the addresses from DNS, tries the next one if it cannot connect, and
+ * accepts any answer once connected. It repeats a request only if a kept connection turns out to be closed.
  */
 final class LoadGenerator {
     static final long WRITE_EVERY_MILLIS = 50;
@@ -42,8 +42,8 @@ final class LoadGenerator {
     // A visitor's patience with a page.
     private static final int ANSWER_MILLIS = 10_000;
 
-    // Who finds that many waiting already does not come: a machine that cannot keep the pace is asked less, not ever
-    // later.
+    // With this many keep-alive requests pending, new ones are skipped: a slow machine gets less load, not a growing
+    // queue.
     private static final int MOST_KEPT = 50;
 
     private final Semaphore visitors = new Semaphore(MOST_KEPT);
@@ -108,7 +108,7 @@ final class LoadGenerator {
                 Thread.sleep(LOOKED_UP_EVERY_MILLIS);
                 lookUp();
             } catch (NamingException keepsTheLastAnswer) {
-                // As a resolver does within an answer's time to live.
+                // Keep the last addresses, as a resolver does within the TTL.
             } catch (InterruptedException stopped) {
                 return;
             }
@@ -185,7 +185,7 @@ final class LoadGenerator {
         told(began, url, "nobody", refused, "no_connection");
     }
 
-    /** What came back to the first request over a connection that is kept. */
+    /** Sends the first request of a keep-alive connection, and returns its outcome. */
     private String begin(String address, Socket connected, String host) {
         try {
             KeptConnection kept = new KeptConnection(address, host, secured(connected, host));
@@ -203,7 +203,7 @@ final class LoadGenerator {
         }
     }
 
-    /** What came back once connected: status and who served, or how it ended without. */
+    /** Sends one request and closes the socket. Returns the status and the serving node, or how the request failed. */
     private String answer(Socket connected, String scheme, String host) {
         try (Socket socket = scheme.equals("https") ? secured(connected, host) : connected) {
             socket.getOutputStream()

@@ -15,7 +15,7 @@ import org.bolabaden.outrider.traefik.TraefikProcess;
 
 /** One node with its whole stack, each program with its files in the node's directory. */
 final class Node implements Door {
-    /** Where HAProxy on each node takes what is meant for redis-main. */
+    /** The port of HAProxy's frontend for redis-main on each node. */
     static final int REDIS_FRONT = 6390;
 
     static final int REDIS = 6379;
@@ -46,9 +46,9 @@ final class Node implements Door {
                     .environment("LD_PRELOAD", FAKETIME)
                     .environment("FAKETIME_TIMESTAMP_FILE", clock().toString())
                     .environment("FAKETIME_CACHE_DURATION", "1")
-                    // Timers go by this one: a jump of the wall clock does not touch it.
+                    // Timers use the monotonic clock, which a jump of the wall clock must not move.
                     .environment("FAKETIME_DONT_FAKE_MONOTONIC", "1")
-                    // With the fix its timed waits end at once, and the sidecar spins.
+                    // With libfaketime's monotonic fix, timed waits return at once and the sidecar spins.
                     .environment("FAKETIME_FORCE_MONOTONIC_FIX", "0");
         }
         redis();
@@ -82,7 +82,7 @@ final class Node implements Door {
         return nodes.network();
     }
 
-    /** The disk of the node's sidecar and of the proxies' files, which can be filled without harm to anybody else. */
+    /** A small tmpfs for the sidecar's state and the proxies' files, which a test can safely fill. */
     Path disk() {
         return home().resolve("disk");
     }
@@ -92,7 +92,7 @@ final class Node implements Door {
         mount("mount", "-t", "tmpfs", "-o", "size=2m", "outrider-acceptance", disk().toString());
     }
 
-    /** Gives the disk back, with all that is on it. */
+    /** Unmounts the disk, which discards its files. */
     void releaseDisk() {
         mount("umount", "-l", disk().toString());
     }
@@ -197,7 +197,8 @@ final class Node implements Door {
 
     private Path traefikFile() throws IOException {
         Path directory = Files.createDirectories(home().resolve("traefik"));
-        // As bootstrap.sh has it: without one, Traefik makes an RSA key at each change of a file before it is in force.
+        // A default certificate, as bootstrap.sh makes. Without one, Traefik generates an RSA key before it applies
+        // each change.
         new Openssl(directory).request("default", "crt", "-x509", "-days", "30", "-subj", "/CN=traefik");
         Files.writeString(provided().resolve("certificates.yaml"), """
             tls: {stores: {default: {defaultCertificate: {certFile: "%1$s/default.crt", keyFile: "%1$s/default.key"}}}}
@@ -265,7 +266,7 @@ final class Node implements Door {
         return program("traefik").since();
     }
 
-    /** The file with how far the clock of the sidecar is off, as libfaketime reads it. */
+    /** The file from which libfaketime reads the offset of the sidecar's clock. */
     Path clock() {
         return home().resolve("clock");
     }

@@ -12,7 +12,10 @@ import java.util.List;
  * @param directory where names of files are looked for
  */
 record Openssl(Path directory) {
-    /** A key of its own, {@code NAME.key}, and what is made with it, {@code NAME.pem} or {@code NAME.csr}. */
+    /**
+     * Runs {@code openssl req}: writes a new key to {@code NAME.key}, and the certificate or request to {@code
+     * NAME.KIND}.
+     */
     void request(String name, String kind, String... more) throws IOException {
         List<String> words = new ArrayList<>(List.of(
                 "req",

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What a story cost the visitors.
+ * The effect of one failure scenario on the clients. Moments are in milliseconds since the epoch.
  *
- * @param happened when it began, in milliseconds since the epoch
- * @param done when the fault was complete: a request that began before was in flight
- * @param mended when it began to be put right
- * @param convergence until every node had come to terms with it
- * @param visits all that ended after it began
- * @param lostWrites acknowledged by a Redis, and gone
+ * @param happened when the fault began
+ * @param done when the fault was complete; a request that began earlier counts as in flight
+ * @param mended when the repair began
+ * @param convergence the time until every node had reacted to the fault
+ * @param visits all requests that ended after the fault began
+ * @param lostWrites the number of writes that Redis acknowledged and then lost
  */
 public record Outcome(
         String title,
@@ -35,19 +35,19 @@ public record Outcome(
         return count(visit -> !visit.isWrite());
     }
 
-    /** Failed, but on their way already when it happened. */
+    /** Counts the failed HTTP requests that began before the fault was complete. */
     public long inFlight() {
         return count(visit -> !visit.isWrite() && visit.failed() && visit.began() <= done);
     }
 
-    /** Failed that began afterwards. */
+    /** Returns the failed HTTP requests that began after the fault was complete. */
     public List<Request> lost() {
         return visits.stream()
                 .filter(visit -> !visit.isWrite() && visit.failed() && visit.began() > done)
                 .toList();
     }
 
-    /** Nodes that visitors tried in vain before another one took the connection. */
+    /** Counts the failed attempts of HTTP clients to connect to a node. */
     public long elsewhere() {
         return visits.stream()
                 .filter(visit -> !visit.isWrite())
@@ -59,7 +59,7 @@ public record Outcome(
         return count(visit -> visit.isWrite() && visit.failed());
     }
 
-    /** From when it happened to the end of the last request that failed because of it. */
+    /** Returns the time from the start of the fault to the end of the last failed HTTP request. */
     public Duration recovery() {
         return Duration.ofMillis(visits.stream()
                 .filter(visit -> !visit.isWrite() && visit.failed())
@@ -107,7 +107,10 @@ public record Outcome(
         return lostNothingUnless(this::wasHandedOn, sites);
     }
 
-    /** The same, but for both: what a host had been given when it died, and those who came to its door as it started. */
+    /**
+     * Like {@link #lostNothingOf}, but excuses both the requests forwarded to the host as it died and those that
+     * reached its Traefik as it started.
+     */
     public Outcome lostNothingButOn(Door host, String... sites) {
         long since = host.traefikSince();
         return lostNothingUnless(visit -> wasHandedOn(visit) || cameTooEarly(visit, host, since), sites);
@@ -134,7 +137,10 @@ public record Outcome(
                 && earlier.ended() < visit.began();
     }
 
-    /** The same, but for those who came in by that node: what is slow to everybody is slow, or too late, for them. */
+    /**
+     * Like {@link #lostNothingOf}, but excuses requests that entered at that node: a slow node answers its own clients
+     * late or not at all.
+     */
     public Outcome lostNothingAtOtherDoorsThan(Door node, String... sites) {
         return lostNothingUnless(visit -> visit.address().equals(node.address()), sites);
     }
@@ -148,7 +154,7 @@ public record Outcome(
         return this;
     }
 
-    /** Nor was anything in flight that could have been lost: not one request failed. */
+    /** Like {@link #lostNothingOf}, and also asserts that no request in flight failed. */
     public Outcome neverFailed(String... sites) {
         lostNothingOf(sites);
         assertThat(inFlight()).as("in flight when " + title).isZero();

@@ -58,7 +58,7 @@ final class Program {
         }
     }
 
-    /** SIGSTOP: it is there, and says nothing. */
+    /** Sends SIGSTOP: the process stays, but does not answer. */
     void freeze() {
         signal("STOP");
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.blackbox.Namespaces;
 
-/** The public zones on a real BIND, in which the nodes keep their own records and prove who they are. */
+/** The public zones on a real BIND, where the nodes keep their own records and answer ACME challenges. */
 public final class PublicDns {
     public static final String ADDRESS = "10.99.0.53";
     private static final String KEY = "outrider";
@@ -18,9 +18,9 @@ public final class PublicDns {
     private final Program named;
 
     /**
-     * Answers at {@link #ADDRESS}.
+     * Starts BIND at {@link #ADDRESS}.
      *
-     * @param zones by name what each has beside its own servers, as lines of a zone file
+     * @param zones each zone's records other than SOA and NS, as lines of a zone file, by zone name
      */
     public PublicDns(Namespaces network, String host, Path parent, Map<String, String> zones) throws IOException {
         Path directory = Files.createDirectories(parent.resolve("named"));
@@ -69,12 +69,12 @@ public final class PublicDns {
         return new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    /** The file with the key of updates. */
+    /** The file with the TSIG key for updates. */
     public Path key() {
         return key;
     }
 
-    /** What Traefik's ACME client needs to write into the zone, as it takes it: variables of its environment. */
+    /** Returns the environment variables that let Traefik's ACME client write to the zone. */
     List<String> acmeEnvironment() {
         return List.of(
                 "RFC2136_NAMESERVER=" + ADDRESS + ":53",

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.bolabaden.outrider.files.TableInPage;
 
 /**
- * What the stories cost, as a table: in the build directory after each run, and with {@code outrider.update-docs} in
- * bench/RESULTS.md.
+ * A table of the scenarios' outcomes. It is written to the build directory after each run, and with {@code
+ * outrider.update-docs} to bench/RESULTS.md.
  */
 public final class Report {
     private static final String HEAD = """
@@ -25,7 +25,7 @@ public final class Report {
     private final TableInPage page;
     private final List<Outcome> outcomes = new ArrayList<>();
 
-    /** Of {@code ./verify --KIND}. */
+    /** Creates the report of {@code ./verify --KIND}. */
     public Report(String kind) {
         this.kind = kind;
         page = new TableInPage(
@@ -39,7 +39,7 @@ public final class Report {
         System.out.print(row(outcome));
     }
 
-    /** The table, with the rows of these stories in place of earlier ones; those that were not told now stay. */
+    /** Returns the table with new rows for the scenarios that ran. The other rows stay. */
     private String table(String earlier) {
         Map<String, String> rows = new LinkedHashMap<>();
         earlier.lines()

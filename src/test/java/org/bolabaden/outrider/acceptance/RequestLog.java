@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The writes that were acknowledged, beside what the Redis that is primary now has of them. */
+/** Compares the acknowledged writes with the data of the current Redis primary. */
 final class RequestLog {
     private final TestCluster stage;
 

@@ -8,8 +8,9 @@ import java.util.concurrent.Callable;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Something happens under load, the nodes come to terms with it, it is mended, and all is well again. The visitors are counted
- * from the moment it happens until all is well. Nothing begins before the mending is known, so that it is done in any case.
+ * One failure under load: a fault happens, the nodes react, the fault is repaired, and the cluster recovers. Requests
+ * are counted from the fault until the recovery. Nothing runs until {@link #mended} supplies the repair, so the repair
+ * runs even if a step fails.
  */
 public final class Scenario {
     // Longer than any visitor waits.
@@ -26,7 +27,7 @@ public final class Scenario {
         this.title = title;
     }
 
-    /** What may go wrong itself. */
+    /** A step of the scenario, which may throw. */
     public interface Step {
         void run() throws Exception;
     }
@@ -36,27 +37,27 @@ public final class Scenario {
         return this;
     }
 
-    /** When the nodes have come to terms with it. */
+    /** Sets the condition that shows that the nodes have reacted to the fault. */
     public Scenario settlesWhen(Callable<Boolean> condition) {
         settled = condition;
         return this;
     }
 
-    /** For how long visitors come after that, until it is mended. */
+    /** Sets how long the fault lasts after the nodes have reacted. */
     public Scenario lasts(Duration time) {
         return meanwhile(() -> Thread.sleep(time.toMillis()));
     }
 
-    /** What goes on from then until it is mended. */
+    /** Sets the step that runs between the nodes' reaction and the repair. */
     public Scenario meanwhile(Step what) {
         meanwhile = what;
         return this;
     }
 
-    /** Tells it, puts it right and waits until all is well; what it cost goes into the report. */
+    /** Runs the scenario and the repair, waits for recovery, and adds the outcome to the report. */
     public Outcome mended(Step repair) throws Exception {
         stage.awaitWell();
-        // What Traefik has read last is in force within its providersThrottleDuration.
+        // Traefik applies the latest file within its providersThrottleDuration.
         Thread.sleep(2_000);
         long happened = System.currentTimeMillis();
         long done;

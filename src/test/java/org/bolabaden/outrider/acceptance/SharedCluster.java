@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Gives every test of the run the same stage, which is built for the first and torn down after the last. */
+/** Gives every test of the run the same cluster, which is built for the first and torn down after the last. */
 final class SharedCluster implements ParameterResolver {
     private static final ExtensionContext.Namespace OURS = ExtensionContext.Namespace.create(SharedCluster.class);
 
@@ -31,7 +31,7 @@ final class SharedCluster implements ParameterResolver {
         }
     }
 
-    /** The stage; or why there is none, which every test is told and none tries again. */
+    /** The cluster, or the failure of its set-up. Later tests get the same failure without a retry. */
     private record Built(Optional<TestCluster> found, Optional<Throwable> failure) implements AutoCloseable {
         TestCluster stage() {
             return found.orElseThrow(() -> new AssertionError("the stage could not be set up", failure.orElseThrow()));

@@ -31,7 +31,7 @@ final class TestCluster implements Cluster, AutoCloseable {
     static final String DOZZLE = "dozzle.bolabaden.org";
     static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int NODES = 3;
-    // Less than Traefik's shortest time of renewal, so that each Traefik renews its own every minute.
+    // Shorter than Traefik's shortest renewal period, so each Traefik renews its certificate every minute.
     private static final Duration VALIDITY = Duration.ofSeconds(1199);
     private static final List<String> PROGRAMS = List.of(
             "haproxy",
@@ -108,7 +108,7 @@ final class TestCluster implements Cluster, AutoCloseable {
             node.sidecar().awaitAnswer();
             await().atMost(PATIENCE).until(() -> Files.exists(node.tcp()) && Files.exists(node.http()));
             node.program("haproxy").start();
-            // One after the other: this ACME client removes what another one has just put under the same name.
+            // Start one Traefik at a time: its ACME client deletes another client's challenge record of the same name.
             node.program("traefik").start();
             try {
                 await().atMost(PATIENCE.dividedBy(2)).until(node::hasCertificate);
@@ -173,7 +173,7 @@ final class TestCluster implements Cluster, AutoCloseable {
         registry.write("services.yaml", services).push();
     }
 
-    /** The repository that the nodes pull the registry from is gone, or is back. */
+    /** Removes or restores the repository that the nodes pull the registry from. */
     void sync(boolean works) throws IOException {
         Path there = registry.bare();
         Path away = there.resolveSibling("away.git");
@@ -303,7 +303,7 @@ final class TestCluster implements Cluster, AutoCloseable {
                 && redis(seen.get("ip"), Node.REDIS, "INFO", "replication").contains("connected_slaves:2");
     }
 
-    /** What a Redis or a Sentinel answers a visitor who could reach it. */
+    /** Runs redis-cli on the visitors' host against a Redis or a Sentinel, and returns its output. */
     String redis(String address, int port, String... words) {
         List<String> command = new ArrayList<>(List.of("redis-cli", "-h", address, "-p", "" + port));
         command.addAll(List.of(words));
@@ -325,7 +325,7 @@ final class TestCluster implements Cluster, AutoCloseable {
                 .orElseThrow();
     }
 
-    /** Status and body of what that node answers a visitor who has chosen it. */
+    /** Requests the site from that node as a visitor, and returns the status and the body. */
     String get(Node node, String scheme, String site) {
         int port = scheme.equals("https") ? 443 : 80;
         String answer = output(
@@ -347,7 +347,7 @@ final class TestCluster implements Cluster, AutoCloseable {
                 + answer.substring(0, Math.max(end, 0)).strip();
     }
 
-    /** What a command on a host says. */
+    /** Runs a command on the host and returns its output. */
     String output(String host, List<String> command) {
         try {
             Process process = new ProcessBuilder(network().on(host, command))
@@ -359,14 +359,14 @@ final class TestCluster implements Cluster, AutoCloseable {
         }
     }
 
-    /** Waits until every sidecar knows a backend and holds it for up. */
+    /** Waits until every sidecar reports the backend as up. */
     void awaitUp(String backend) {
         await().atMost(PATIENCE)
                 .until(() ->
                         nodes.stream().allMatch(node -> verdict(node, backend).equals("up")));
     }
 
-    /** Waits until every node has a site from that one, and Traefik has had the time to read the file that says so. */
+    /** Waits until every node serves the site from {@code server}, then gives Traefik time to read its latest file. */
     void awaitServedBy(Node server, String site) {
         await().atMost(PATIENCE)
                 .until(() ->
@@ -374,7 +374,7 @@ final class TestCluster implements Cluster, AutoCloseable {
         pause(Duration.ofSeconds(3));
     }
 
-    /** Waits until no Traefik sends anybody to a backend any more. */
+    /** Waits until no Traefik sends requests to that backend any more. */
     void awaitLeftOut(Node node, int port) {
         String there = node.address() + ":" + port;
         await().atMost(PATIENCE)
@@ -383,7 +383,7 @@ final class TestCluster implements Cluster, AutoCloseable {
                                         other.name(),
                                         List.of("cat", other.http().toString()))
                                 .contains(there)));
-        // What Traefik has read is in force within its providersThrottleDuration.
+        // Traefik applies a changed file within its providersThrottleDuration.
         pause(Duration.ofSeconds(3));
     }
 
@@ -395,7 +395,7 @@ final class TestCluster implements Cluster, AutoCloseable {
         }
     }
 
-    /** No byte more on the disk that the node's sidecar writes its state and the proxies' files to. */
+    /** Fills the disk that holds the sidecar's state and the proxies' files. */
     void fill(Node node) {
         output(node.name(), List.of("dd", "if=/dev/zero", "of=" + node.disk().resolve("ballast"), "bs=4096"));
     }
@@ -415,13 +415,13 @@ final class TestCluster implements Cluster, AutoCloseable {
                 node.sidecar().backend(backend).path("last_check").path("at").asText());
     }
 
-    /** Waits until its clock, as its checks have it, is no more than that ahead of ours. */
+    /** Waits until the time of the backend's last check is less than {@code ahead} ahead of the test's clock. */
     void awaitCheckedBefore(Node node, String backend, Duration ahead) {
         await().atMost(PATIENCE)
                 .until(() -> checkedAt(node, backend).isBefore(Instant.now().plus(ahead)));
     }
 
-    /** The number of the certificate that the node shows a visitor. */
+    /** Returns the serial number of the certificate that the node presents. */
     String certificate(Node node) {
         return output(
                 "user",
@@ -451,7 +451,7 @@ final class TestCluster implements Cluster, AutoCloseable {
                 .toList();
     }
 
-    /** How that node's sidecar sees a backend, as {@code up}; empty when it does not answer. */
+    /** Returns the backend's status on that node, such as {@code up}; empty if the sidecar reports none. */
     String verdict(Node by, String backend) {
         try {
             return by.sidecar().backend(backend).path("status").asText();

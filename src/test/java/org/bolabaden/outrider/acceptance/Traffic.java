@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.NativeCrypto;
 
-/** The visitors at work, and what they have seen so far. */
+/** A running {@link LoadGenerator} and its results so far. */
 public final class Traffic {
     private final Path seen;
     private final Program visitors;
 
     /**
-     * They begin at once.
+     * Starts the load at once.
      *
-     * @param root the certificate authority that they trust
+     * @param root the certificate authority that the clients trust
      */
     public Traffic(Namespaces network, String host, Path parent, Path root, Visits visits) {
         seen = parent.resolve("visits");
@@ -53,7 +53,7 @@ public final class Traffic {
         }
     }
 
-    /** No more requests; those so far are kept. */
+    /** Stops the load. The results so far are kept. */
     public void stop() {
         visitors.kill();
     }

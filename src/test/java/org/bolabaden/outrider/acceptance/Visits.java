@@ -15,7 +15,7 @@ import java.util.List;
  * @param password the Redis password; empty if there is none
  */
 public record Visits(String domain, List<String> urls, Duration every, boolean keeping, int redis, String password) {
-    /** Plain and over TLS, what two nodes have and what one node has. */
+    /** HTTP and HTTPS requests for a site that runs on two nodes and a site that runs on one. */
     static final Visits OF_THE_SITES = new Visits(
             "bolabaden.org",
             List.of(
@@ -28,7 +28,7 @@ public record Visits(String domain, List<String> urls, Duration every, boolean k
             Node.REDIS_FRONT,
             "");
 
-    /** As {@link #of} reads them. */
+    /** Returns the command-line arguments that {@link #of} parses. */
     List<String> arguments() {
         List<String> arguments = new ArrayList<>(
                 List.of(domain, every.toString(), Boolean.toString(keeping), Integer.toString(redis), password));

@@ -10,14 +10,14 @@ import java.util.concurrent.TimeUnit;
 /** The program that the black-box tests start. */
 public final class Artefact {
     /**
-     * The tag of the tests that {@code ./verify} also runs on the JVM build when it has a native executable: that it starts and
-     * ends, checks, answers, renders and drives HAProxy. What the program does then is the same code in both.
+     * Tags the tests that {@code ./verify} also runs on the JVM build when it has a native executable. They cover
+     * start, stop, checks, the API, rendering and driving HAProxy. The rest is the same code in both builds.
      */
     public static final String BOTH = "both";
 
     private Artefact() {}
 
-    /** What ran to its end: exit code and both outputs. */
+    /** The exit code and both outputs of a finished command. */
     public record Ended(int exit, String out, String err) {}
 
     public static boolean isNative() {
@@ -32,7 +32,7 @@ public final class Artefact {
             command.add(build.resolve("outrider").toString());
         } else {
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-            // As ./outrider starts it.
+            // The collector and compiler level of ./outrider, with a smaller heap.
             command.addAll(List.of("-XX:+UseSerialGC", "-Xmx64m", "-XX:TieredStopAtLevel=1", "-jar"));
             command.add(build.resolve("quarkus-app/quarkus-run.jar").toString());
         }
@@ -72,12 +72,12 @@ public final class Artefact {
         }
     }
 
-    /** The same with that configuration. */
+    /** Like {@link #run}, with {@code --config} set to that path. */
     public static Ended runIn(Path configuration, String... arguments) {
         return through(List.of(), configuration, arguments);
     }
 
-    /** The same, started by a program that takes its command as its last arguments. */
+    /** Like {@link #runIn}, through a wrapper that gets the command as its last arguments. */
     static Ended through(List<String> prelude, Path configuration, String... arguments) {
         List<String> all = new ArrayList<>(prelude);
         all.addAll(command(arguments));

@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** What Java cannot do, in C: the sources are beside the tests in {@code faults}. */
+/** Compiles C helpers for things that Java cannot do. The sources are in the test resources, under {@code faults}. */
 final class CProgram {
     private CProgram() {}
 
     /**
-     * Compiles it.
+     * Compiles one source file with gcc.
      *
-     * @param name of the source, without its ending
-     * @param options for the compiler
-     * @return what came of it, in that directory
+     * @param name the source's name, without {@code .c}
+     * @param options the compiler's options
+     * @return the compiled file, in that directory
      */
     static Path compile(Path directory, String name, String... options) {
         Path source = directory.resolve(name + ".c");

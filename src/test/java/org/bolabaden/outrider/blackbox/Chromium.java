@@ -14,7 +14,7 @@ import java.util.Map;
 
 /** The machine's own Chromium without a window, driven by Playwright. */
 final class Chromium implements AutoCloseable {
-    /** The same engine as the whole browser, which also draws a toolbar for each window that no test looks at. */
+    /** Preferred to the full browser, which has the same engine but also draws a toolbar for each window. */
     private static final Path HEADLESS_SHELL = Path.of("/usr/bin/chromium-headless-shell");
 
     private static final Path PROGRAM =
@@ -41,7 +41,7 @@ final class Chromium implements AutoCloseable {
                             "--disable-sync")));
     private final List<BrowserContext> contexts = new ArrayList<>();
 
-    /** Whether there is one. In CI there is none to be without. */
+    /** Returns true if Chromium is installed. Always true in CI, so that a missing browser fails the tests. */
     static boolean installed() {
         return Files.isExecutable(PROGRAM) || "true".equals(System.getenv("CI"));
     }
@@ -53,12 +53,12 @@ final class Chromium implements AutoCloseable {
      */
     record Window(Page page, List<String> complaints) {}
 
-    /** Opens a window of its own, with nothing of another's in it. */
+    /** Opens a window in a fresh browser context. */
     Window open(String url, ColorScheme scheme, int width) {
         return open(url, new Browser.NewContextOptions().setColorScheme(scheme).setViewportSize(width, 800));
     }
 
-    /** The same, whose reader answers with that password when the browser asks for a login. */
+    /** Opens a window that answers an HTTP login prompt with that password. */
     Window open(String url, ColorScheme scheme, int width, String password) {
         return open(
                 url,

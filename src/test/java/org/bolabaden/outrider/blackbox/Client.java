@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/** Visitors of a frontend: each request on a connection of its own. */
+/** An HTTP client of a frontend. Each request uses a new connection. */
 final class Client {
     private final int port;
     private final String host;
@@ -46,7 +46,7 @@ final class Client {
         }
     }
 
-    /** Who answers that many requests. */
+    /** Sends that many requests, and counts each distinct answer. */
     Map<String, Integer> ask(int times) {
         Map<String, Integer> answers = new TreeMap<>();
         for (int i = 0; i < times; i++) {
@@ -64,12 +64,12 @@ final class Client {
         return new Load(4, 0);
     }
 
-    /** A request after the other with a pause of so many milliseconds, until it is closed. */
+    /** Sends requests from one thread with that pause between them, until the load is closed. */
     Load every(long pauseMillis) {
         return new Load(1, pauseMillis);
     }
 
-    /** Requests, and what came of them. */
+    /** Sends requests in the background and counts their answers. */
     final class Load implements AutoCloseable {
         private final Map<String, LongAdder> answers = new ConcurrentHashMap<>();
         private final Thread[] threads;
@@ -95,7 +95,7 @@ final class Client {
             return answers.values().stream().mapToLong(LongAdder::sum).sum();
         }
 
-        /** Those that no backend answered, by what came instead. */
+        /** Counts the requests that none of these backends answered, grouped by result. */
         Map<String, Long> failures(Set<String> backends) {
             Map<String, Long> failures = new TreeMap<>();
             answers.forEach((answer, count) -> {
@@ -111,7 +111,7 @@ final class Client {
             stop();
         }
 
-        /** Sends no more, and waits for what was sent. */
+        /** Stops sending, and waits for the requests in flight. */
         void stop() {
             stopped = true;
             for (Thread thread : threads) {

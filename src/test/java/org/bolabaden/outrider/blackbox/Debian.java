@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A minimal Debian of its own, made once by debootstrap and kept in the cache, and programs that are run to their end. What a
- * machine lacks for it skips the test, with CI=true it fails.
+ * Provides a minimal Debian root, made once by debootstrap and cached, and runs programs to completion. A missing
+ * prerequisite skips the test, or fails it with CI=true.
  */
 public final class Debian {
     private Debian() {}
 
-    /** How a program ended, and what it said on both outputs. */
+    /** A program's exit code, and its standard output and error combined. */
     public record Ended(int exit, String said) {}
 
     /** Skips the test unless the program is there. */
@@ -36,7 +36,7 @@ public final class Debian {
         require("root".equals(System.getProperty("user.name")), "needs root: run as root to test this");
     }
 
-    /** The native executable; the JVM build does not go into these. */
+    /** Returns the native executable, or skips the test if it has not been built. */
     public static Path executable() {
         Path executable = Path.of(System.getProperty("outrider.build.directory", "target"), "outrider")
                 .toAbsolutePath();
@@ -57,7 +57,7 @@ public final class Debian {
                 .orElse(System.getProperty("user.home") + "/.cache/outrider"));
     }
 
-    /** Its root directory. Not to be changed: work on a copy. */
+    /** Returns the cached Debian root. Do not change it: work on a copy. */
     static synchronized Path root() {
         needRoot();
         need("debootstrap", "debootstrap");
@@ -91,7 +91,7 @@ public final class Debian {
         return said.lines().reduce((first, second) -> second).orElse("it said nothing");
     }
 
-    /** Runs it, and fails unless it ends well. */
+    /** Runs the command and returns its output. Fails unless it exits with 0. */
     public static String succeed(int seconds, String... words) {
         Ended ended = run(seconds, words);
         if (ended.exit() != 0) {

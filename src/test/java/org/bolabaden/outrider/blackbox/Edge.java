@@ -39,7 +39,7 @@ final class Edge implements AutoCloseable {
         }
     }
 
-    /** Another one with the same sockets that is started with these files. */
+    /** Returns a new HAProxy, not yet started, with the same sockets and these files. */
     Edge with(Path... others) {
         return new Edge(version, sockets, List.of(others));
     }
@@ -61,7 +61,7 @@ final class Edge implements AutoCloseable {
         return sockets.resolve("log");
     }
 
-    /** The lines of watcher.yaml that name it. */
+    /** Returns the watcher.yaml setting that names this HAProxy's sockets. */
     String settings() {
         return "haproxy: {socket: %s, master_socket: %s}%n".formatted(socket(), masterSocket());
     }
@@ -93,7 +93,10 @@ final class Edge implements AutoCloseable {
         return this;
     }
 
-    /** Waits until its master answers: 2.6 starts that anew beside the first worker, and binds its socket once more. */
+    /**
+     * Waits until the master answers. HAProxy 2.6 re-executes the master after starting the first worker, and binds its
+     * socket again.
+     */
     void awaitMaster() {
         await().atMost(Sidecar.PATIENCE)
                 .ignoreException(IOException.class)

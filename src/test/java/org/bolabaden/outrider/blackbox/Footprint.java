@@ -9,14 +9,14 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * What a process holds of its machine.
+ * The resources that a process uses.
  *
- * @param threads how many it has
- * @param descriptors how many it has open
- * @param residentKib its memory
+ * @param threads the number of threads
+ * @param descriptors the number of open file descriptors
+ * @param residentKib the resident memory
  */
 record Footprint(long threads, long descriptors, long residentKib) {
-    // Threads that end when they idle, and connections of checks that are just under way.
+    // Allows for threads that end when idle, and for the connections of checks in flight.
     private static final long SLACK = 20;
 
     static Footprint of(Sidecar sidecar) {
@@ -24,7 +24,7 @@ record Footprint(long threads, long descriptors, long residentKib) {
         return new Footprint(entries(process.resolve("task")), entries(process.resolve("fd")), kib(process, "VmRSS:"));
     }
 
-    /** By how much its memory is below the most that it had. */
+    /** Returns how far the resident memory is below its peak. */
     static long givenBackKib(Sidecar sidecar) {
         Path process = Path.of("/proc/" + sidecar.pid());
         return kib(process, "VmHWM:") - kib(process, "VmRSS:");
@@ -49,7 +49,7 @@ record Footprint(long threads, long descriptors, long residentKib) {
         }
     }
 
-    /** Nothing piles up. */
+    /** Returns true if neither threads nor descriptors have grown by more than the slack. */
     boolean isLike(Footprint before) {
         return threads - before.threads <= SLACK && descriptors - before.descriptors <= SLACK;
     }

@@ -66,7 +66,7 @@ final class HoldingServer implements AutoCloseable {
                 }
             }
         } catch (IOException | UncheckedIOException | InterruptedException gone) {
-            // The client notices that, or was a proxy's check.
+            // The connection broke. A test's client notices that itself, and a proxy's health check may hang up early.
         }
     }
 

@@ -55,7 +55,7 @@ final class LabelledNode implements AutoCloseable {
         return traefik;
     }
 
-    /** Starts its sidecar beside those of the others. */
+    /** Starts this node's sidecar with the other nodes as peers. */
     void join(List<LabelledNode> all) {
         others = all.stream().filter(node -> node != this).toList();
         sidecar.services("version: 1\nnodes: {%s}\n"
@@ -64,7 +64,7 @@ final class LabelledNode implements AutoCloseable {
         sidecar.launch();
     }
 
-    /** Has its sidecar take that for the API of its Traefik. */
+    /** Writes watcher.yaml with that URL as Traefik's API. */
     void ask(String api) {
         sidecar.watcher("""
             node: %s
@@ -103,26 +103,26 @@ final class LabelledNode implements AutoCloseable {
         traefik.write(LABELS, labels());
     }
 
-    /** Its labels ask for a middleware more, as after {@code docker compose up}. */
+    /** Adds a middleware to the router's labels, as after {@code docker compose up}. */
     void pass(String router, String middleware) {
         routers.computeIfPresent(router, (name, line) -> line.replace("middlewares: [", "middlewares: [" + middleware));
         traefik.write(LABELS, labels());
     }
 
-    /** Its labels go, as those of a container that is stopped. */
+    /** Removes the application's labels, as when its container stops. */
     void forget(String router) {
         routers.remove(router);
         services.remove(router);
         traefik.write(LABELS, labels());
     }
 
-    /** The application ends, and then its labels go: what a container does that is stopped. */
+    /** Stops the application and then removes its labels, in the same order as a stopping container. */
     void stop(String router) {
         applications.get(router).close();
         forget(router);
     }
 
-    /** Its sidecar is started again, and has lost what it knew. */
+    /** Restarts the sidecar without its saved discovery state. */
     void beginAnew() throws IOException {
         sidecar.stop();
         Files.delete(directory.resolve("state/discovered.json"));
@@ -158,7 +158,7 @@ final class LabelledNode implements AutoCloseable {
         return text.toString();
     }
 
-    /** What a visitor gets who comes to this node: the first line of the body, or the status where that is not 200. */
+    /** Sends an HTTPS request to this node. Returns the first line of the body, or the status if that is not 200. */
     String visit(String host, String path, String... options) {
         int port = traefik.port("websecure");
         List<String> arguments = new ArrayList<>(List.of(

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A network of its own, of kernel namespaces: hosts on one switch, which is also their gateway (10.99.0.1, and refuses every
- * connection). Needs root. Nothing of it is in the machine's own network, and all of it is gone when it is closed.
+ * An isolated network of kernel namespaces. The hosts share one switch, which is also their gateway (10.99.0.1) and
+ * refuses every connection. Needs root. It does not touch the machine's own network, and closing removes all of it.
  */
 public final class Namespaces implements AutoCloseable {
     public static final String GATEWAY = "10.99.0.1";
@@ -61,12 +61,12 @@ public final class Namespaces implements AutoCloseable {
         return this;
     }
 
-    /** One more address of that host, which others reach by it as their gateway. */
+    /** Adds an address to the host. Other hosts reach it by using this host as their gateway. */
     public void address(String host, String address) {
         require("-n", name(host), "addr", "add", address + "/32", "dev", "lo");
     }
 
-    /** A cable from this switch to one in the network of that process. */
+    /** Connects this switch to a bridge in the network namespace of that process. */
     public void join(String pid, String otherSwitch) {
         require(
                 "link",
@@ -85,7 +85,7 @@ public final class Namespaces implements AutoCloseable {
         require(List.of("nsenter", "-t", pid, "-n", "ip", "link", "set", "outrider", "master", otherSwitch, "up"));
     }
 
-    /** The host's own link goes down: it is told at once, and its routes are gone. */
+    /** Takes the host's link down. The host notices at once, and loses its routes. */
     public void linkDown(String host) {
         require("-n", name(host), "link", "set", "eth0", "down");
     }
@@ -105,7 +105,7 @@ public final class Namespaces implements AutoCloseable {
         require("-n", name("lan"), "link", "set", host, "master", "switch");
     }
 
-    /** That host alone reaches that address no more: what it sends there is dropped. */
+    /** Drops the packets that this host sends to the address. Other hosts still reach it. */
     public void blackhole(String host, String address) {
         require("-n", name(host), "route", "add", "blackhole", address);
     }
@@ -123,7 +123,7 @@ public final class Namespaces implements AutoCloseable {
         require(on(host, List.of("iptables", "-w", "-D", "INPUT", "-s", address, "-j", "DROP")));
     }
 
-    /** What the host sends waits in a queue of that rate, as {@code 200kbit}. */
+    /** Limits the host's outgoing traffic to that rate, such as {@code 200kbit}. */
     public void slow(String host, String rate) {
         require(on(
                 host,
@@ -153,7 +153,7 @@ public final class Namespaces implements AutoCloseable {
         return there;
     }
 
-    /** Runs that on the host until it is stopped, or the network is closed; what it says goes to the file. */
+    /** Runs the command on the host until it is stopped or the network is closed. Its output goes to the file. */
     public Process start(String host, Path output, String... command) {
         try {
             Process process = new ProcessBuilder(on(host, List.of(command)))
@@ -180,12 +180,12 @@ public final class Namespaces implements AutoCloseable {
         }
     }
 
-    /** What is answered on that host itself. */
+    /** Sends a GET request from that host. */
     public Sidecar.Answer get(String host, String url, String accept) {
         return clientOn(host).ask("GET", url, accept, "");
     }
 
-    /** The same for a request that changes something. */
+    /** Sends a request with that method and body from that host. */
     public Sidecar.Answer send(String host, String method, String url, String body) {
         return clientOn(host).ask(method, url, "*/*", body);
     }
@@ -231,7 +231,7 @@ public final class Namespaces implements AutoCloseable {
             process.destroyForcibly();
         }
         clients.values().forEach(NamespaceClient::close);
-        // A namespace takes its ends of the links along, and those their other ends.
+        // Deleting a namespace also deletes its veth pairs, at both ends.
         names.reversed().forEach(name -> run("ip", "netns", "del", name));
     }
 }

@@ -44,7 +44,7 @@ final class Nginx implements AutoCloseable {
         return port;
     }
 
-    /** What {@code /_healthz} does from the next start on: an nginx directive. */
+    /** Sets the nginx directive that answers {@code /_healthz} from the next start on. */
     Nginx health(String directive) {
         health = directive;
         return this;
@@ -105,7 +105,7 @@ final class Nginx implements AutoCloseable {
         }
     }
 
-    /** kill -9: from now on refused. */
+    /** Sends SIGKILL; connections are refused from then on. */
     void kill() {
         process.destroyForcibly();
         try {

@@ -17,7 +17,7 @@ public final class NodesInNamespaces implements AutoCloseable {
     private final Namespaces network = new Namespaces();
     private final Path directory;
 
-    /** That many; no sidecar is configured or runs yet. */
+    /** Creates that many hosts. No sidecar is configured or running yet. */
     public NodesInNamespaces(Path directory, int count) throws IOException {
         this.directory = directory;
         for (int number = 1; number <= count; number++) {
@@ -66,9 +66,9 @@ public final class NodesInNamespaces implements AutoCloseable {
     }
 
     /**
-     * The node's settings.
+     * Returns the node's watcher.yaml.
      *
-     * @param peers what its peers have beside the list
+     * @param peers further keys under {@code peers}, beside {@code list}
      */
     public String watcher(int number, String peers, String more) {
         return """
@@ -86,7 +86,7 @@ public final class NodesInNamespaces implements AutoCloseable {
                         more);
     }
 
-    /** The form for each node, with its name, address and API port as arguments. */
+    /** Formats {@code form} with each node's name, address and API port, and joins the results. */
     String each(String form, String between) {
         return numbers()
                 .mapToObj(number -> form.formatted(

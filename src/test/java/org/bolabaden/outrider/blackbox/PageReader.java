@@ -12,7 +12,7 @@ import java.util.List;
 
 /** An operator who opens the status page because something may be wrong. */
 record PageReader(Page page) {
-    /** Then axe looks at each size in each light, and the pictures of the manual are taken anew. */
+    /** If true, axe checks every width in both colour schemes, and the manual's screenshots are retaken. */
     private static final boolean THOROUGH = Boolean.getBoolean("outrider.update-docs");
 
     private static final int TABLET = 820;
@@ -35,7 +35,9 @@ record PageReader(Page page) {
         return this;
     }
 
-    /** That sentence stands on top, in that colour, on three sizes, light and dark. */
+    /**
+     * Asserts that the summary has that condition, and that the headline is in view at three widths, light and dark.
+     */
     PageReader findsOnTop(String condition, String headline) {
         awaits(headline);
         assertThat(page.locator("#summary").getAttribute("data-is")).isEqualTo(condition);

@@ -8,9 +8,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/** A certificate authority as an operator has one: openssl, and files. */
+/** A certificate authority made with openssl and files, as an operator would make one. */
 public final class Pki {
-    /** What is issued to this one has no common name. */
+    /** A certificate issued under this name has no common name. */
     public static final String NAMELESS = "nameless";
 
     private static final String LOOPBACK = "IP:127.0.0.1,DNS:localhost";
@@ -35,7 +35,7 @@ public final class Pki {
     /** The files of a certificate and its key. */
     public record Issued(Path certificate, Path key) {}
 
-    /** Makes an authority in that directory, which need not be there. */
+    /** Creates an authority in that directory, and the directory if it is missing. */
     public Pki(Path directory) {
         this.directory = directory;
         try {
@@ -69,22 +69,22 @@ public final class Pki {
         return directory.resolve("ca.pem");
     }
 
-    /** A certificate of today for 127.0.0.1 and localhost, for both ends of a connection. */
+    /** Issues a valid server and client certificate for 127.0.0.1 and localhost. */
     public Issued issue(String name) {
         return issue(name, LOOPBACK, List.of("-days", "10"));
     }
 
-    /** One for those names, such as {@code DNS:*.example.org}. */
+    /** Issues a valid certificate for those names, such as {@code DNS:*.example.org}. */
     public Issued issue(String name, String names) {
         return issue(name, names, List.of("-days", "10"));
     }
 
-    /** One that was good once. */
+    /** Issues an expired certificate for 127.0.0.1 and localhost. */
     public Issued expired(String name) {
         return expired(name, LOOPBACK);
     }
 
-    /** One for those names that was good once. */
+    /** Issues an expired certificate for those names. */
     public Issued expired(String name, String names) {
         return issue(name, names, List.of("-startdate", "20240101000000Z", "-enddate", "20240201000000Z"));
     }
@@ -134,7 +134,7 @@ public final class Pki {
         }
     }
 
-    /** Lays a file where another was, as certbot and cert-manager do. */
+    /** Replaces a file atomically, as certbot and cert-manager do. */
     public static void exchange(Path from, Path to) {
         try {
             Path next = to.resolveSibling(to.getFileName() + ".next");
@@ -152,11 +152,11 @@ public final class Pki {
         }
     }
 
-    /** Other programs. */
+    /** Runs external programs. */
     public static final class Programs {
         private Programs() {}
 
-        /** How one ended, and what it said on both outputs. */
+        /** A program's exit code, and its standard output and error combined. */
         public record Ended(int exit, String text) {}
 
         public static Ended run(Path directory, String program, String... arguments) {

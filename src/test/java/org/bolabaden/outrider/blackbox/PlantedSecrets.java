@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Texts that a test plants, and the search for them: eight characters of one in a row are enough, as they are, in capitals, or in
- * base64 behind whatever else. All are letters and digits, so that neither a URL nor JSON writes them otherwise.
+ * Generates secrets and searches output for them. Eight consecutive characters count as a leak, in either case or in
+ * base64 at any offset. Secrets have only letters and digits, so URL and JSON escaping do not change them.
  */
 final class PlantedSecrets {
     private static final int PART = 8;
@@ -58,7 +58,9 @@ final class PlantedSecrets {
         }
     }
 
-    /** Where each was planted that is found in these texts, and in which: {@code PLACE in TEXT}. */
+    /**
+     * Returns {@code PLACE in TEXT} for each secret found: where it was planted, and the name of the text that has it.
+     */
     synchronized Set<String> foundIn(Map<String, String> texts) {
         Set<String> found = new TreeSet<>();
         texts.forEach((name, text) -> {
@@ -73,7 +75,7 @@ final class PlantedSecrets {
         return found;
     }
 
-    /** Writes the secret of that name into a file of that name, for its owner alone; what is in front of it is no secret. */
+    /** Writes the non-secret prefix {@code before} and the named secret to a file of that name, with mode 600. */
     void file(Path directory, String name, String before) {
         file(directory.resolve(name), before + plant(name) + "\n");
     }

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.bolabaden.outrider.deployment.Deployment;
 import org.bolabaden.outrider.deployment.Promtool;
 
-/** A real Prometheus that scrapes every other second, with the shipped rules hurried up. */
+/** A real Prometheus that scrapes every two seconds, and runs the shipped rules with shorter durations. */
 final class Prometheus implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -28,14 +28,15 @@ final class Prometheus implements AutoCloseable {
     private final int port = Sidecar.freePort();
     private Process process;
 
-    /** One with its files in that directory. */
+    /** Keeps Prometheus' files in that directory. */
     Prometheus(Path directory) {
         this.directory = directory;
     }
 
     /**
-     * The rules with seconds for minutes: what they ask for is unchanged, only for how long it has to hold, and how far they
-     * look back; a registry is old after five seconds. Certificates are made to end when they have to.
+     * Shortens the rules' {@code for} durations and ranges from minutes to seconds; a registry counts as old after five
+     * seconds. The conditions stay the same. For the certificate rules, tests issue certificates that expire soon
+     * enough.
      */
     static String hurried(String rules) {
         return rules.replaceAll("for: [0-9]+m", "for: 2s")
@@ -128,7 +129,7 @@ final class Prometheus implements AutoCloseable {
         return names;
     }
 
-    /** Waits until no alert fires, but for checks that are late: that a test's machine is busy is none of its business. */
+    /** Waits until no alert fires. Ignores OutriderProbesLate, which a busy test machine can cause. */
     void awaitQuiet(Duration patience) {
         awaitNone("ALERTS{alertstate=\"firing\",alertname!=\"OutriderProbesLate\"}", patience);
     }

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** Prometheus' own judge of metrics, of Debian's package {@code prometheus}. */
+/** Runs promtool, from Debian's package {@code prometheus}. */
 final class Promtool {
     private Promtool() {}
 
-    /** The program; without it the test that asks is skipped, or fails with CI=true. */
+    /** Returns the executable. If it is missing, the test is skipped, or fails with CI=true. */
     private static Path program() {
         Path found = Stream.of(System.getenv("PATH").split(":"))
                 .map(directory -> Path.of(directory, "promtool"))
@@ -27,7 +27,7 @@ final class Promtool {
         return found;
     }
 
-    /** Fails with what promtool has to say, if it has anything to say. */
+    /** Asserts that {@code promtool check metrics} succeeds without output. */
     static void acceptsWithoutAWord(String metrics) {
         try {
             Process judge = new ProcessBuilder(program().toString(), "check", "metrics")
@@ -49,7 +49,7 @@ final class Promtool {
         try (var in = judge.getOutputStream()) {
             in.write(metrics.getBytes(StandardCharsets.UTF_8));
         } catch (IOException refused) {
-            // Its verdict says why.
+            // promtool's output will say why it stopped reading.
         }
     }
 }

@@ -66,12 +66,12 @@ public final class Sidecar implements AutoCloseable {
         return port;
     }
 
-    /** Writes services.yaml as a user's editor does: beside, and renamed over. */
+    /** Writes services.yaml as an editor does: to a temporary file, which is then renamed. */
     public Sidecar services(String yaml) {
         return write("services.yaml", yaml);
     }
 
-    /** Writes watcher.yaml: the lines given, and where this sidecar listens and keeps its state. */
+    /** Writes watcher.yaml: this sidecar's API address and state directory, then the given lines. */
     public Sidecar watcher(String yaml) {
         return write(
                 "watcher.yaml",
@@ -92,26 +92,26 @@ public final class Sidecar implements AutoCloseable {
         }
     }
 
-    /** Runs it on that host of a network of its own. */
+    /** Makes the sidecar run on that host of the test network. */
     public Sidecar on(Namespaces someNetwork, String someHost) {
         network = someNetwork;
         host = someHost;
         return this;
     }
 
-    /** What it finds in its environment. */
+    /** Sets an environment variable for the next start. */
     public Sidecar environment(String name, String value) {
         environment.put(name, value);
         return this;
     }
 
-    /** Starts it by a program that takes its command as its last arguments, and becomes it ({@code exec}). */
+    /** Sets a wrapper command, which gets the sidecar's command as its last arguments and must {@code exec} it. */
     Sidecar through(String... command) {
         prelude = List.of(command);
         return this;
     }
 
-    /** Is another release from its next start on: that program with its first arguments; none: what is built here. */
+    /** Sets the command of another release for the next start. An empty list selects this build. */
     public Sidecar of(List<String> program) {
         release = program;
         return this;
@@ -138,7 +138,7 @@ public final class Sidecar implements AutoCloseable {
         }
     }
 
-    /** Starts it, and waits for nothing. */
+    /** Starts the sidecar without waiting for it. */
     public void launch(String... options) {
         try {
             List<String> run = List.of("run", "--config", directory.toString());
@@ -178,7 +178,7 @@ public final class Sidecar implements AutoCloseable {
                 line.accept(read);
             }
         } catch (IOException closed) {
-            // The process was killed: what it said until then is kept.
+            // The process was killed. Its output so far is kept.
         }
     }
 
@@ -214,7 +214,7 @@ public final class Sidecar implements AutoCloseable {
         }
     }
 
-    /** What it tells a peer that knows the answer of that tag, and waits for so long until there is something else. */
+    /** Long-polls as a peer does: waits up to {@code patience} for an answer whose ETag differs from {@code tag}. */
     HttpResponse<String> askAsPeer(String tag, Duration patience) throws IOException, InterruptedException {
         return send(
                 "/api/v1/local",
@@ -232,14 +232,14 @@ public final class Sidecar implements AutoCloseable {
         }
     }
 
-    /** Has it drain that, as an operator does. */
+    /** Drains the target through the API. */
     void drain(String target) throws IOException, InterruptedException {
         HttpResponse<String> answer =
                 send("/api/v1/drains/" + target, request -> request.PUT(HttpRequest.BodyPublishers.noBody()));
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     }
 
-    /** Has it end that drain. */
+    /** Ends the target's drain through the API. */
     void undrain(String target) throws IOException, InterruptedException {
         HttpResponse<String> answer = send("/api/v1/drains/" + target, HttpRequest.Builder::DELETE);
         assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 204);
@@ -255,9 +255,9 @@ public final class Sidecar implements AutoCloseable {
         throw new AssertionError("no backend " + name);
     }
 
-    /** Waits until the sidecar holds this of a backend ({@code up}, {@code down}). */
+    /** Waits until the sidecar reports this status ({@code up}, {@code down}) for the backend. */
     public void awaitStatus(String backend, String status) {
-        // One that is discovered is not there at once.
+        // A discovered backend may not be listed yet.
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
                         assertThat(backend(backend).path("status").asText()).isEqualTo(status));
@@ -267,7 +267,7 @@ public final class Sidecar implements AutoCloseable {
         return events;
     }
 
-    /** Waits for an event of that name that fits. */
+    /** Waits for an event of that name that matches the predicate, and returns it. */
     public JsonNode awaitEvent(String name, Predicate<JsonNode> fits) {
         try {
             await().atMost(PATIENCE).until(() -> find(name, fits) != null);
@@ -285,7 +285,7 @@ public final class Sidecar implements AutoCloseable {
                 .orElse(null);
     }
 
-    /** What it said on standard error. */
+    /** Returns the lines of standard error so far. */
     public List<String> errors() {
         return errors;
     }
@@ -304,14 +304,14 @@ public final class Sidecar implements AutoCloseable {
         ended();
     }
 
-    /** SIGTERM, as an operator or systemd stops it; its exit code. */
+    /** Sends SIGTERM, as an operator or systemd does, and returns the exit code. */
     public int stop() {
-        // Process.destroy() closes our end of its output as well, and its last words with it.
+        // Process.destroy() would also close our end of the pipes, and lose the last output.
         process.toHandle().destroy();
         return ended();
     }
 
-    /** Waits for it to end by itself; its exit code. */
+    /** Waits for the process to exit, and returns the exit code. */
     public int ended() {
         try {
             if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {

@@ -89,13 +89,13 @@ final class SiteNode implements AutoCloseable {
         return lint.err();
     }
 
-    /** Older Traefiks make another value of a server's URL. */
+    /** Returns false for Traefik 3.0 to 3.3, which derive a different cookie value from a server's URL. */
     boolean hasCommonCookies() {
         return traefik == null
                 || !traefik.api("version").path("Version").asText().matches("v?3\\.[0-3]\\..*");
     }
 
-    /** What a visitor gets, with the status behind it; over HTTPS unless the URL says otherwise. */
+    /** Requests the URL, by default over HTTPS, and returns the body followed by the status. */
     String get(String url, String... options) {
         List<String> words = new ArrayList<>(List.of(
                 "-sk",

@@ -31,14 +31,14 @@ final class SmallDisk implements AutoCloseable {
         return directory.resolve("ballast");
     }
 
-    /** Not a byte is left. */
+    /** Fills the disk to the last byte. */
     void fill() {
         try (OutputStream out = Files.newOutputStream(ballast())) {
             while (true) {
                 out.write(new byte[4096]);
             }
         } catch (IOException full) {
-            // As it shall be.
+            // The disk is full, as intended.
         }
     }
 
@@ -50,7 +50,10 @@ final class SmallDisk implements AutoCloseable {
         }
     }
 
-    /** That file of it is one of another file system: what is open for writing keeps a disk from being made read-only. */
+    /**
+     * Bind-mounts {@code own}, from another file system, over {@code file}. A file that is open for writing would
+     * otherwise prevent a read-only remount.
+     */
     void lend(Path file, Path own) {
         try {
             Files.createDirectories(file.getParent());
@@ -65,7 +68,7 @@ final class SmallDisk implements AutoCloseable {
 
     /** Refuses every write from now on, as a kernel does that has met a fault of the disk. */
     void protect() {
-        // Those files that the sidecar is just writing are open for milliseconds.
+        // Retry: the remount fails for the few milliseconds in which the sidecar writes a file.
         for (int i = 0; !succeeds("mount", "-o", "remount,ro", directory.toString()); i++) {
             if (i == 200) {
                 throw new AssertionError("cannot be made read-only");

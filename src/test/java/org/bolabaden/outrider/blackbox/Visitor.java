@@ -33,7 +33,7 @@ final class Visitor implements AutoCloseable {
         return ask("/ HTTP/1.1");
     }
 
-    /** Begins a request that lasts, and returns the name of its backend. With HTTP/1.0 the answer is not chunked. */
+    /** Starts a long-running request, and returns the name of its backend. With HTTP/1.0 the answer is not chunked. */
     String hold() throws IOException {
         return ask("/hold HTTP/1.0");
     }
@@ -56,7 +56,7 @@ final class Visitor implements AutoCloseable {
         return open;
     }
 
-    /** Waits for the end of the request that lasts; false if it was cut. */
+    /** Waits for the end of the long-running request; returns false if it was cut. */
     boolean getsWholeAnswer() {
         try {
             return in.lines().anyMatch("done"::equals);

@@ -27,7 +27,7 @@ final class Offers {
 
     private Offers() {}
 
-    /** A route for all of a host, there since a while. */
+    /** Returns a route for the whole host that has existed for an hour. */
     static OfferedRoute route(String host) {
         return route(host, "Host(`" + host + "`)", "app", 8080, NOW.minusSeconds(3600));
     }
@@ -65,7 +65,7 @@ final class Offers {
         return route.leg(route.mainScheme()).orElseThrow().needs();
     }
 
-    /** The same for these addresses alone. */
+    /** Returns the route with an allow list of these addresses. */
     static OfferedRoute allowing(OfferedRoute route, String... addresses) {
         return needing(route, HopNeeds.NONE.allowing(List.of(addresses)));
     }
@@ -74,18 +74,20 @@ final class Offers {
         return route.with(EdgeScheme.HTTPS, new OfferedLeg(priority(route), priority(route), "", needs));
     }
 
-    /** The same with another priority. */
+    /** Returns the route with another priority. */
     static OfferedRoute ranking(OfferedRoute route, int priority) {
         return route.with(EdgeScheme.HTTPS, new OfferedLeg(priority, priority, "", needs(route)));
     }
 
-    /** The same with a router that the node keeps for itself. */
+    /** Returns the offers with a router that the node does not share. */
     static NodeOffers keeping(NodeOffers said, String host, String rule, int priority) {
         return with(
                 said, List.of(new NodeOffers.HomeRouter(host, priority, rule, Set.of(EdgeScheme.HTTPS))), said.facts());
     }
 
-    /** The same of a node that tells how its entry point for HTTPS is set, and whether it has a HAProxy for the hop. */
+    /**
+     * Returns the offers with the settings of the node's HTTPS entry point, and whether it has a HAProxy for the hop.
+     */
     static NodeOffers telling(NodeOffers said, boolean carries, EdgeFacts.Door door) {
         return with(
                 said,
@@ -124,13 +126,13 @@ final class Offers {
                 Optional.empty());
     }
 
-    /** What all nodes serve while all are alive and services.yaml says nothing. */
+    /** Returns the shared routes when all nodes are alive and services.yaml is empty. */
     static List<SharedRoute> shared(Map<NodeName, NodeOffers> words, Instant now) {
         return SharedRoutes.of(words, new NameOwners(Registry.EMPTY, NodeStates.ALL_ALIVE), now)
                 .routes();
     }
 
-    /** As node1 sees it. */
+    /** Returns the hop choices as node1 sees them. */
     static HopChoices choices(NodeOffers own, NodeOffers other, KnownHops known) {
         return new HopChoices(HERE, Map.of(HERE, own, OTHER, other), NODES, known);
     }

@@ -17,7 +17,7 @@ public final class GitRepository {
     private final Path bare;
     private final Path tree;
 
-    /** Makes both, on branch main, without a commit. */
+    /** Creates the repository and the working tree, on branch main, without a commit. */
     public GitRepository(Path root) {
         this(root, "sha1");
     }
@@ -84,13 +84,13 @@ public final class GitRepository {
         return this;
     }
 
-    /** Commits all that is in the tree, with further options, and pushes it by force; the commit. */
+    /** Commits the whole tree with these options, force-pushes, and returns the commit's hash. */
     public String push(String... options) {
         git("add", "--all");
         return pushStaged(options);
     }
 
-    /** The same of what is staged alone. */
+    /** Like {@link #push}, but commits only the staged changes. */
     public String pushStaged(String... options) {
         List<String> words = new ArrayList<>(List.of("commit", "--quiet", "--allow-empty", "--message=change"));
         words.addAll(List.of(options));
@@ -140,7 +140,7 @@ public final class GitRepository {
         }
     }
 
-    /** Runs git in the tree; what it said. */
+    /** Runs git in the working tree and returns its output. */
     public String git(String... words) {
         List<String> all = new ArrayList<>(List.of(
                 "git", "-c", "user.name=test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"));

@@ -22,7 +22,7 @@ record Checkout(Path directory) {
         give(Debian.cache().resolve("released").resolve(release).resolve("quarkus-app"));
     }
 
-    /** As {@code git pull} and a build do. */
+    /** Returns to the commit and build under test, as {@code git pull} and a build would. */
     void pull() {
         git("reset", "-q", "--hard");
         give(builtToday());

@@ -29,7 +29,7 @@ final class DockerHost implements Door {
         return "10.8.0." + number;
     }
 
-    /** Its way to the internet, and the roots that every host trusts. */
+    /** Adds the routes to the simulated internet, and trusts its root certificate. */
     void connect() {
         sh("""
         ip route replace 10.99.0.0/24 dev wg0
@@ -38,49 +38,49 @@ final class DockerHost implements Door {
         """.formatted(PublicDns.ADDRESS, hosts.internet().root()));
     }
 
-    /** Root of every other host may then log in here. */
+    /** Starts an SSH server at which root of every other host can log in. */
     void serveSsh() {
         hosts.tool(30, "ssh", name());
     }
 
-    /** What a script of bash says there; it has to succeed. */
+    /** Runs a bash script on the host and returns its output. The script must succeed. */
     String sh(String script) {
         return Debian.succeed(
                 PATIENCE,
                 hosts.command("in", name(), "bash", "-c", "set -e\n" + script).toArray(String[]::new));
     }
 
-    /** The same, however it ends. */
+    /** Runs a bash script on the host, without {@code set -e}. The script may fail. */
     Debian.Ended run(String script) {
         return Debian.run(
                 PATIENCE, hosts.command("in", name(), "bash", "-c", script).toArray(String[]::new));
     }
 
-    /** Its power fails. */
+    /** Simulates a power failure. */
     void crash() {
         hosts.tool(60, "crash", name());
     }
 
-    /** It boots again, and Docker starts what was running. */
+    /** Boots the host again. Docker restarts the containers that were running. */
     void boot() {
         hosts.tool(120, "up", name());
         connect();
         serveSsh();
     }
 
-    /** As {@code systemctl restart docker} does. */
+    /** Restarts Docker, as {@code systemctl restart docker} does. */
     void restartDocker() {
         hosts.tool(180, "restart", name());
     }
 
-    /** What the sidecar's API answers there. */
+    /** Returns the answer of this host's sidecar at that API path. */
     JsonNode api(String path) {
         return hosts.network()
                 .get(DockerHosts.VISITOR, "http://" + address() + ":9180" + path, "application/json")
                 .json();
     }
 
-    /** How its sidecar sees a backend, as {@code down}; empty when it does not answer. */
+    /** Returns the backend's status on this host, such as {@code down}; empty if the sidecar reports none. */
     String verdict(String backend) {
         try {
             for (JsonNode one : api("/api/v1/backends")) {

@@ -37,12 +37,12 @@ final class DockerHosts implements AutoCloseable {
         }
     }
 
-    /** A new one, whose Docker has the images of compose.yaml and no container. */
+    /** Starts a new host, whose Docker has the images of compose.yaml and no container. */
     DockerHost up(int number) {
         return up(number, "node" + number + ".example.org");
     }
 
-    /** The same under that host name. */
+    /** Starts a new host with that host name. */
     DockerHost up(int number, String name) {
         DockerHost host = new DockerHost(this, number, name);
         tool(600, "up", host.name(), host.address());
@@ -63,7 +63,7 @@ final class DockerHosts implements AutoCloseable {
         }
     }
 
-    /** What {@code .ci/docker-hosts} says to that; it has to succeed. */
+    /** Runs {@code .ci/docker-hosts} with these arguments and returns its output. It must succeed. */
     String tool(int seconds, String... words) {
         return Debian.succeed(seconds, command(words).toArray(String[]::new));
     }
@@ -74,7 +74,7 @@ final class DockerHosts implements AutoCloseable {
         return command;
     }
 
-    /** Status and body of what that host answers a visitor who has chosen it. */
+    /** Requests the site from that host as a visitor, and returns the status and the body. */
     String get(DockerHost host, String site) {
         String answer = Debian.run(
                         20,
@@ -107,12 +107,12 @@ final class DockerHosts implements AutoCloseable {
         return internet;
     }
 
-    /** For files of the test, which every host sees. */
+    /** A directory for the test's files, visible on every host. */
     Path directory() {
         return directory;
     }
 
-    /** What is in /etc/bolabaden of that host. */
+    /** The directory that the host sees as /etc/bolabaden. */
     Path settings(DockerHost host) {
         return hosts.resolve(host.name()).resolve("etc");
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** A Docker that says what a test wants, also what no real one does. */
+/** A fake Docker API with scripted answers, including ones that no real Docker gives. */
 public final class DockerStandIn implements AutoCloseable {
     private final ServerSocketChannel server;
     private final Path socket;
@@ -51,13 +51,13 @@ public final class DockerStandIn implements AutoCloseable {
         return this;
     }
 
-    /** Answers lists by that, of the body that belongs there. */
+    /** Sets the function that turns a response body into the raw HTTP response. */
     DockerStandIn answers(Function<String, String> how) {
         answering = how;
         return this;
     }
 
-    /** Tells of an event. */
+    /** Sends an event to all clients of the event stream. */
     void tell(String json) throws IOException {
         String line = json + "\n";
         for (SocketChannel follower : followers) {
@@ -65,7 +65,7 @@ public final class DockerStandIn implements AutoCloseable {
         }
     }
 
-    /** Ends all connections, as a restart does. */
+    /** Closes all event streams, as a restart does. */
     public void restart() throws IOException {
         for (SocketChannel follower : followers) {
             followers.remove(follower);

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a section of the manual says is to be typed.
+ * The commands in one section of the manual.
  *
  * @param steps its blocks of commands, in order
  */

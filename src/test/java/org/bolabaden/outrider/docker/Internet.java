@@ -14,8 +14,8 @@ import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.dns.update.CloudflareStandIn;
 
 /**
- * What a node of the manual asks on the internet, under its own names and addresses: the public name servers, Let's Encrypt, and
- * Cloudflare's API for the zone example.org.
+ * Stand-ins for the internet services that a node uses, under their real names and addresses: the public name servers,
+ * Let's Encrypt, and Cloudflare's API for the zone example.org.
  */
 final class Internet implements AutoCloseable {
     static final String HOST = "internet";
@@ -53,7 +53,10 @@ final class Internet implements AutoCloseable {
         openDoors(network, directory.resolve("doors"), cloudflare);
     }
 
-    /** One certificate has the names of both: {@code .ci/docker-hosts} made it, and the hosts' Traefik trusts it. */
+    /**
+     * Starts one TLS proxy for Let's Encrypt and Cloudflare. Its certificate has both names; {@code .ci/docker-hosts}
+     * made it, and the hosts' Traefik trusts it.
+     */
     private static void openDoors(Namespaces network, Path own, Path cloudflare) throws IOException {
         Path certificate = Debian.cache().resolve("docker").resolve("internet");
         Files.createDirectories(own);

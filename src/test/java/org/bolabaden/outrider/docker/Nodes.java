@@ -48,11 +48,11 @@ final class Nodes implements Cluster, AutoCloseable {
         }
     }
 
-    /** The host with which all begins. */
+    /** Returns the first node, and sets it up at the first call. */
     DockerHost first() throws IOException {
         if (nodes.isEmpty()) {
             DockerHost host = another();
-            // As on many a host.
+            // Port 8080 of loopback is already taken, as on many real hosts.
             host.sh("docker run -d -p 127.0.0.1:8080:80 nginx:1.29");
             saidAtFirst = new ArrayList<>(reader.follow(host, Guide.section("The first host")));
             saidAtFirst.addAll(reader.follow(host, Guide.section("A service without labels")));
@@ -60,7 +60,7 @@ final class Nodes implements Cluster, AutoCloseable {
         return nodes.getFirst();
     }
 
-    /** What each step of the manual said there. */
+    /** Returns the output of each step of the manual on the first host. */
     List<String> saidAtFirst() throws IOException {
         first();
         return saidAtFirst;
@@ -123,7 +123,7 @@ final class Nodes implements Cluster, AutoCloseable {
         return List.copyOf(nodes);
     }
 
-    /** The checkout becomes today's. */
+    /** Updates the checkout to the commit under test. */
     void pull() {
         checkout.pull();
     }
@@ -141,16 +141,16 @@ final class Nodes implements Cluster, AutoCloseable {
         return checkout.directory();
     }
 
-    /** What that node answers a visitor who asks for the site over TLS. */
+    /** Requests the site from that node over TLS, and returns the status and the body. */
     String site(DockerHost node) {
         return hosts.get(node, SITE);
     }
 
-    /** From now on a request is made that often. */
+    /** Starts or restarts the traffic, with that time between requests. */
     void visitEvery(Duration time) throws IOException {
         if (traffic != null) {
             traffic.stop();
-            // The next visitors count from one again.
+            // The next load generator numbers its writes from one again.
             redis(nodes.getFirst(), "DEL writes");
         }
         traffic = new Traffic(
@@ -185,7 +185,7 @@ final class Nodes implements Cluster, AutoCloseable {
         return missing.size();
     }
 
-    /** What the primary of Redis says to who asks by that node. */
+    /** Sends a command to the Redis primary through that node, and returns the answer. */
     String redis(DockerHost node, String command) {
         return redis(node, 6379, command);
     }

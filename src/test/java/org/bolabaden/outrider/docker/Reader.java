@@ -27,7 +27,7 @@ final class Reader {
         this.checkout = checkout;
         programs = Files.createDirectories(checkout.resolveSibling("programs"));
         program("sudo", "exec env %s %s \"$@\"".formatted(variables, Nodes.JVM ? "OUTRIDER_BUILD=jvm" : ""));
-        // Who is told that something takes a minute looks again until then.
+        // curl retries, as a user does when the manual says that a step takes a minute.
         program("curl", "exec /usr/bin/curl -sSf --retry 120 --retry-delay 1 --retry-all-errors \"$@\"");
     }
 
@@ -36,7 +36,7 @@ final class Reader {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    /** Does all that the section says; what each step said is returned. */
+    /** Runs every step of the section, and returns each step's output. */
     List<String> follow(DockerHost host, Guide guide) {
         List<String> said = new ArrayList<>();
         for (String step : guide.steps()) {
@@ -50,7 +50,7 @@ final class Reader {
         return said;
     }
 
-    /** Types that into a shell in the checkout. */
+    /** Runs the commands in a shell in the checkout, and returns their output. They must succeed. */
     String type(DockerHost host, String commands) {
         Debian.Ended ended = tries(host, commands);
         assertThat(ended.exit()).as("%s%n%s", commands, ended.said()).isZero();
@@ -72,7 +72,7 @@ final class Reader {
         return ended.said();
     }
 
-    /** The same as {@link #type}, however it ends. */
+    /** Like {@link #type}, but the commands may fail. */
     Debian.Ended tries(DockerHost host, String commands) {
         return host.run("set -e; cd %s; export PATH=%s:$PATH%n%s"
                 .formatted(checkout, programs, commands.replace("your-token", CloudflareStandIn.TOKEN)));

@@ -27,7 +27,7 @@ record Registry(Path file) {
         }
     }
 
-    /** Writes these lines below that one, or both at the end. */
+    /** Inserts {@code lines} below {@code line}. If the file lacks that line, appends both. */
     void addBelow(String line, String lines) throws IOException {
         String text = Files.readString(file);
         String there = "\n" + line + "\n";

@@ -142,7 +142,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
                 """.formatted(hosts.internet().root(), node.address(), outrider()));
     }
 
-    /** How it is typed there. */
+    /** Returns the shell command that runs Outrider on a host. */
     static String outrider() {
         return String.join(" ", Artefact.command());
     }
@@ -159,7 +159,10 @@ final class TraefikHosts implements Cluster, AutoCloseable {
         return hosts.directory().resolve(name);
     }
 
-    /** What starts a container that publishes nothing, with ordinary labels and these; {@code .rule=…} is one of its router. */
+    /**
+     * Returns the command that starts a container without published ports, with the usual labels and these. A label
+     * that begins with a dot, such as {@code .rule=…}, belongs to its router.
+     */
     String container(String name, String... labels) {
         String words = Stream.concat(
                         Stream.of(
@@ -175,7 +178,7 @@ final class TraefikHosts implements Cluster, AutoCloseable {
                 .formatted(name, words, file("nginx.conf"), file("large"));
     }
 
-    /** What that node answers a visitor: the status stands behind the body. */
+    /** Requests the URL from that node as a visitor, and returns the body followed by the status. */
     String get(DockerHost node, String url, String... options) {
         List<String> command = new ArrayList<>(List.of(
                 "curl",

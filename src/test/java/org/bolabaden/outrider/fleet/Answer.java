@@ -14,7 +14,10 @@ public record Answer(int status, Map<String, String> headers, String body) {
         return body.startsWith("container=");
     }
 
-    /** What the application was told: container, node, method, path, or a header in lower case. Empty if it was not. */
+    /**
+     * Returns a field that the application echoed: container, node, method, path, or a header in lower case. Empty if
+     * it is missing.
+     */
     public String seen(String name) {
         return body.lines()
                 .filter(line -> line.startsWith(name + "="))

@@ -14,7 +14,7 @@ final class Crowd implements AutoCloseable {
     private final List<Seen> seen = new ArrayList<>();
     private volatile boolean stopped;
 
-    /** What one stranger got, and when he asked, by the nano clock. */
+    /** One visitor's answer, and the {@code System.nanoTime()} of the request. */
     record Seen(long asked, Answer answer) {}
 
     /** They ask that node for the URLs in turn, and leave after two seconds without an answer. */
@@ -40,7 +40,7 @@ final class Crowd implements AutoCloseable {
         seen.add(one);
     }
 
-    /** What those got who asked after that time, as far as their visits have ended. */
+    /** Returns the finished requests that began at that time or later. */
     synchronized List<Seen> since(long nanos) {
         return seen.stream().filter(one -> one.asked() - nanos >= 0).toList();
     }

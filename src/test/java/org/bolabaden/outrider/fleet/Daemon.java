@@ -31,7 +31,10 @@ public abstract class Daemon {
         return node;
     }
 
-    /** From the next start on, that command runs first. It takes the program as its last arguments, and becomes it. */
+    /**
+     * Sets a wrapper for the next start, which gets the program's command as its last arguments and must {@code exec}
+     * it.
+     */
     public final void through(String... command) {
         wrapper = List.of(command);
     }

@@ -66,7 +66,7 @@ final class FaultTrial implements AutoCloseable {
                 .filter(seen -> seen.answer().status() != 200);
     }
 
-    /** What each node says now. */
+    /** Returns each node's current headline. */
     String headlines() {
         return verdicts.keySet().stream()
                 .map(node -> node + ": " + Reports.headline(node))

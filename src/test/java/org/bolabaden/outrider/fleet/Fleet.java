@@ -103,7 +103,7 @@ public final class Fleet implements AutoCloseable {
         services(listed, yaml);
     }
 
-    /** The same with those entries in place of the nodes' own. */
+    /** Writes the services.yaml of all nodes, with {@code listed} as the entries of {@code nodes}. */
     void services(String listed, String yaml) {
         try {
             Path next = Files.writeString(

@@ -56,7 +56,9 @@ final class FleetWithAuthority implements AutoCloseable {
                                 .formatted(DIRECTORY, authority.own()));
     }
 
-    /** What curl says of the shop at that node, when it trusts the authority alone: {@code 200}, or its error. */
+    /**
+     * Requests the shop from that node with curl, trusting only the test authority. Returns the status or curl's error.
+     */
     String visit(FleetNode node) {
         return Commands.on(
                         fleet,

@@ -86,7 +86,7 @@ final class ManualHost {
         return containers;
     }
 
-    /** What stands for {@link #ETC}. */
+    /** The directory that stands in for {@link #ETC}. */
     Path etc() {
         return node.directory().resolve("etc");
     }

@@ -90,14 +90,14 @@ public final class NodeOutrider extends Daemon {
         }
     }
 
-    /** What its API answers on the node itself; the status is 0 while it does not listen. */
+    /** Sends a GET request to the API from the node itself. The status is 0 while the API does not listen. */
     public Answer get(String path) {
         try (Visitor local = node().visitor(node().privateAddress())) {
             return local.ask(node(), "http://%s:%d%s".formatted(node().privateAddress(), API_PORT, path));
         }
     }
 
-    /** The same as JSON; an empty object while it does not listen. */
+    /** Like {@link #get}, parsed as JSON. Returns an empty object while the API does not listen. */
     public JsonNode json(String path) {
         Answer answer = get(path);
         return new Sidecar.Answer(answer.status(), "", answer.status() == 0 ? "{}" : answer.body()).json();

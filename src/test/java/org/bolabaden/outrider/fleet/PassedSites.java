@@ -55,7 +55,7 @@ public final class PassedSites {
                 .isEqualTo(owner.name()));
     }
 
-    /** What {@code discovered} says of the site; a missing node while it says nothing. */
+    /** Returns the site's entry under {@code passed} in {@code discovered}, or a missing JSON node. */
     static JsonNode entry(FleetNode node, String site) {
         return Reports.discovered(node)
                 .path("passed")

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 
-/** What a node's Outrider reports, and waiting for it. */
+/** Reads and waits for the reports of a node's Outrider. */
 final class Reports {
     private Reports() {}
 

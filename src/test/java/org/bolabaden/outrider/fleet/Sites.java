@@ -17,12 +17,12 @@ final class Sites {
         publish(node, site, "tls: {}");
     }
 
-    /** The same with those keys in its router, beside the rule and the service. */
+    /** Starts the site with those keys in its router, beside the rule and the service. */
     static void publish(FleetNode node, String site, String routerKeys) {
         publish(node, site, routerKeys, node.service(site));
     }
 
-    /** The same with a service of the test's own, as one line of YAML. */
+    /** Starts the site with those router keys and the test's own service, given as one line of YAML. */
     static void publish(FleetNode node, String site, String routerKeys, String service) {
         node.label(site, """
                 http:

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What the images of the manual's Compose files answer, as far as the pages show it. */
+/** Imitates the images of the manual's Compose files, as far as the manual shows their answers. */
 final class StandInImages {
     private static final Pattern WORD_START = Pattern.compile("(^|-)[a-z]");
 

@@ -22,7 +22,7 @@ final class TlsContexts {
 
     private TlsContexts() {}
 
-    /** One that has no session to resume: a resumed session shows the certificate of its first handshake. */
+    /** Returns a factory with no session to resume: a resumed session shows the certificate of its first handshake. */
     static SSLSocketFactory fresh() {
         return factory(new KeyManager[0]);
     }

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLSocketFactory;
 
 /** A server of HTTP/1.1 in the test's process that listens at all addresses of a node. */
 public final class WebServer implements AutoCloseable {
-    /** What the server answers. */
+    /** Answers the server's requests. */
     public interface Handler {
         /** The connection tells at which address the request came in, and from where. */
         HttpMessage answer(HttpMessage request, Socket connection);

@@ -5,11 +5,11 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What a parser made of an input.
+ * The result of parsing one input.
  *
- * @param accepted whether anything came of it; false: it was refused by an answer instead of an exception
- * @param told lines that go into events, errors or answers of the interface
- * @param files what the input has a proxy read
+ * @param accepted false if the parser refused the input by its return value instead of an exception
+ * @param told lines that go into events, errors or API answers
+ * @param files the proxy files rendered from the input
  */
 public record Reading(boolean accepted, List<String> told, List<ProxyFile> files) {
     public Reading {
@@ -27,24 +27,24 @@ public record Reading(boolean accepted, List<String> told, List<ProxyFile> files
         return new Reading(accepted, List.of(), List.of());
     }
 
-    /** Refused by an answer. */
+    /** The input was refused with these messages, without an exception. */
     public static Reading refused(Collection<String> told) {
         return new Reading(false, List.copyOf(told), List.of());
     }
 
-    /** The same, with more that is told. */
+    /** Returns a copy with these messages added. */
     public Reading telling(String... lines) {
         return telling(List.of(lines));
     }
 
-    /** The same, with more that is told. */
+    /** Returns a copy with these messages added. */
     public Reading telling(Collection<String> lines) {
         List<String> more = new ArrayList<>(told);
         more.addAll(lines);
         return new Reading(accepted, more, files);
     }
 
-    /** The same, with files of proxies. */
+    /** Returns a copy with these proxy files. */
     public Reading with(List<ProxyFile> rendered) {
         return new Reading(accepted, told, rendered);
     }

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.plan.Plan;
 
-/** A real HAProxy and an applier that drives it; what the applier tells is kept. Closing ends both. */
+/** A real HAProxy and an applier that drives it, whose events are recorded. Closing stops both. */
 final class DrivenHaproxy implements AutoCloseable {
     final HaproxyProcess haproxy;
     final RuntimeApplier applier;
@@ -61,7 +61,7 @@ final class DrivenHaproxy implements AutoCloseable {
         applier.start();
     }
 
-    /** One that knows of no haproxy.cfg, and leaves sessions to themselves once it has switched. */
+    /** Returns an applier that reads no haproxy.cfg, and does not follow up on sessions after a switch. */
     static RuntimeApplier applier(
             RuntimeSocket socket, EventSink events, ApplierListener listener, RuntimeApplier.FirstMeeting meeting) {
         return applier(socket, events, listener, meeting, Ticker.SYSTEM);
@@ -89,7 +89,7 @@ final class DrivenHaproxy implements AutoCloseable {
         applier.look();
     }
 
-    /** Submits the plan, and waits until it was proven. */
+    /** Submits the plan, and waits until the applier reports it as applied. */
     void apply(Plan plan) {
         applier.submit(plan);
         eventually(() -> assertThat(applied).contains(plan.sequence()));

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.bolabaden.outrider.process.FreePorts;
 
-/** A real HAProxy on free ports, with its files in a temporary directory; stopped and cleaned away by its handle. */
+/** A real HAProxy on free ports, with its files in a temporary directory. Closing stops it and deletes the files. */
 public final class HaproxyProcess implements AutoCloseable {
     private final Path program;
     private final Path directory;
@@ -37,7 +37,7 @@ public final class HaproxyProcess implements AutoCloseable {
         return new Builder(version);
     }
 
-    /** What the configuration shall say. */
+    /** Builds HAProxy's configuration. */
     public static final class Builder {
         private final HaproxyVersion version;
         private final StringBuilder text = new StringBuilder();
@@ -60,7 +60,7 @@ public final class HaproxyProcess implements AutoCloseable {
             return section("frontend " + name, List.of("bind 127.0.0.1:" + port, "default_backend " + backend));
         }
 
-        /** The same, which speaks HTTP. */
+        /** Like {@link #frontend}, in HTTP mode. */
         public Builder httpFrontend(String name, String backend) {
             return frontend(name, backend).line("mode http");
         }
@@ -133,7 +133,7 @@ public final class HaproxyProcess implements AutoCloseable {
         return read().server(new ServerRef(backend, server)).orElseThrow();
     }
 
-    /** Does what an operator does by hand. */
+    /** Sends a command to the runtime socket, as an operator would, and returns the answer. */
     public String byHand(String command) {
         try {
             return PatientSocket.ask(socket(), command);

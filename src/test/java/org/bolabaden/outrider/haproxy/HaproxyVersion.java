@@ -22,7 +22,7 @@ public enum HaproxyVersion {
         this.number = number;
     }
 
-    /** The program, or a skipped test. */
+    /** Returns the executable. If it is missing, the test is skipped; for 2.6 it fails. */
     public Path program() {
         Optional<Path> found = candidates().stream().filter(Files::isExecutable).findFirst();
         if (this != V2_6) {

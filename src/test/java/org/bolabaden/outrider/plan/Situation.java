@@ -33,7 +33,9 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.TestBackends;
 import org.bolabaden.outrider.sentinel.Primary;
 
-/** Builds circumstances: backends are of the one service {@code site}, and planned for at {@link #NOW}, unless said otherwise. */
+/**
+ * Builds the planner's input. By default, backends belong to the service {@code site}, and the time is {@link #NOW}.
+ */
 public final class Situation {
     static final Instant NOW = Instant.parse("2026-11-22T10:00:00Z");
 
@@ -163,13 +165,13 @@ public final class Situation {
         return this;
     }
 
-    /** The same, and this is it. */
+    /** Like {@link #withPrimary}, with this as the current primary. */
     Situation primary(Primary primary) {
         primaries.put(new ServiceName("site"), primary);
         return withPrimary();
     }
 
-    /** That service is the replicas of {@code site}. */
+    /** Makes that service the read pool of {@code site}. */
     Situation readPool(String service) {
         readPools.put(new ServiceName(service), new ServiceName("site"));
         return this;

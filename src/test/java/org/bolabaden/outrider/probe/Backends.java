@@ -93,7 +93,7 @@ final class Backends {
         return this;
     }
 
-    /** Over gRPC; the empty name is the server itself. */
+    /** Uses a gRPC check. An empty service name asks about the whole server. */
     Backends grpc(String service) {
         return check(common -> new Check.Grpc(common, service, hostHeader, checkTls));
     }
@@ -108,7 +108,7 @@ final class Backends {
         return this;
     }
 
-    /** A further header of the request. */
+    /** Sets the one extra header of the request. */
     Backends header(String name, String value) {
         headers = Map.of(name, value);
         return this;
@@ -120,7 +120,7 @@ final class Backends {
         return this;
     }
 
-    /** How the check speaks TLS, apart from the traffic. */
+    /** Sets TLS for the check, independently of the traffic's TLS. */
     Backends checkTls(CheckTls value) {
         checkTls = Optional.of(value);
         return this;

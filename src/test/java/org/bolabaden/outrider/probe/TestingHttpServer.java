@@ -16,11 +16,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 
 /**
- * A web server that does as it is told, well or badly. On a free port of a loopback address, one virtual thread a
- * connection; what it does can be changed while it runs.
+ * A scripted web server, which can also misbehave. It listens on loopback and uses one virtual thread per connection.
+ * The script can be replaced while it runs.
  */
 public final class TestingHttpServer implements AutoCloseable {
-    /** What is done with a connection whose request has been read; it is closed afterwards. */
+    /** Handles a connection whose request has been read. The server closes the connection afterwards. */
     public interface Script {
         void answer(Socket connection) throws IOException;
     }
@@ -45,7 +45,7 @@ public final class TestingHttpServer implements AutoCloseable {
         return on(address, 0, script);
     }
 
-    /** On that port; 0: on a free one. */
+    /** Starts a server on that port; 0 picks a free one. */
     public static TestingHttpServer on(String address, int port, Script script) {
         try {
             return new TestingHttpServer(new ServerSocket(port, 4096, InetAddress.getByName(address)), script);
@@ -58,7 +58,7 @@ public final class TestingHttpServer implements AutoCloseable {
         return overTls(context, false, script);
     }
 
-    /** Talks to those alone that show a certificate. */
+    /** Starts a TLS server that requires a client certificate. */
     public static TestingHttpServer overTlsWithClients(SSLContext context, Script script) {
         return overTls(context, true, script);
     }
@@ -139,7 +139,7 @@ public final class TestingHttpServer implements AutoCloseable {
         return requests;
     }
 
-    /** How connections ended that did not end well. */
+    /** Returns the exceptions of the connections that failed. */
     public List<IOException> broken() {
         return broken;
     }

@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports for the programs of tests. Each process of tests has some to itself, below those that the kernel gives to connections,
- * and gives all others before it gives one again: a port whose program was killed is still free when that is started again.
+ * Hands out ports for the programs that tests start. Each test process has its own range, below the ephemeral ports. It
+ * uses the whole range before it repeats a port, so a killed program finds its port still free when it restarts.
  */
 public final class FreePorts {
     private static final int LEAST = 12_000;
@@ -62,7 +62,10 @@ public final class FreePorts {
         throw new IllegalStateException("no port is free from " + OURS.first + " on");
     }
 
-    /** Asks, and does not listen to find out: a program that is started at that moment would hold the socket a while longer. */
+    /**
+     * Tests by connecting, not by binding: a child process started at that moment would keep the bound socket open for
+     * a while.
+     */
     private static boolean isFree(int port) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A primary, its replicas and the sentinels that watch them, all real, all on loopback; stopped by its handle. */
+/** A real primary, its replicas and their sentinels, all on loopback. Closing stops them. */
 public final class RedisFleet implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(20);
 
@@ -28,12 +28,12 @@ public final class RedisFleet implements AutoCloseable {
         }
     }
 
-    /** One with two replicas, three sentinels, quorum 2 and down-after 2 s, unless told otherwise. */
+    /** Returns a builder. The defaults are two replicas, three sentinels, quorum 2 and down-after 2 s. */
     public static Builder in(Path directory) {
         return new Builder(directory);
     }
 
-    /** What a fleet shall be. */
+    /** The settings of a fleet. */
     public static final class Builder {
         private final Path directory;
         private final List<String> redisOptions = new ArrayList<>();
@@ -141,7 +141,7 @@ public final class RedisFleet implements AutoCloseable {
         try {
             return agreed && redis.stream().allMatch(one -> one.port() == port ? leads(one) : follows(one, port));
         } catch (UncheckedIOException hungUp) {
-            // As on everybody, when its role changes.
+            // Redis closes all client connections when its role changes.
             return false;
         }
     }
@@ -169,13 +169,13 @@ public final class RedisFleet implements AutoCloseable {
         return List.copyOf(sentinels);
     }
 
-    /** The one that the first sentinel names. */
+    /** Returns the primary according to the first sentinel. */
     public RedisProcess primary() {
         int port = sentinels.getFirst().primaryPort();
         return redis.stream().filter(one -> one.port() == port).findFirst().orElseThrow();
     }
 
-    /** Waits until every sentinel names another than that one, and the same; returns it. */
+    /** Waits until all sentinels agree on a primary other than {@code old}, and returns it. */
     public RedisProcess awaitOtherThan(RedisProcess old) {
         await().atMost(ServerProcess.PATIENCE)
                 .pollInterval(LOOK)

@@ -14,10 +14,10 @@ public final class RedisProcess extends ServerProcess {
     }
 
     /**
-     * Starts one.
+     * Starts a server.
      *
-     * @param primary whose replica it begins as; empty: it is a primary
-     * @param options further lines of its file, such as {@code min-replicas-to-write 1}
+     * @param primary the server to replicate from; empty to start as a primary
+     * @param options further configuration lines, such as {@code min-replicas-to-write 1}
      */
     public static RedisProcess start(
             Path parent, RedisSecurity security, Optional<RedisProcess> primary, List<String> options) {

@@ -22,10 +22,10 @@ import org.bolabaden.outrider.probe.TestingCertificates;
  * @param tls what everything is encrypted with; empty: nothing is
  */
 public record RedisSecurity(Optional<Login> redis, Optional<Login> sentinel, Optional<Tls> tls) {
-    /** What the fixtures themselves log in with where there are ACL users. */
+    /** The fixtures' own password on servers with ACL users. */
     private static final String ADMINISTRATOR = "fixtures-own";
 
-    /** Who logs in; without a user it is the default one. */
+    /** Credentials. An empty user means Redis' default user. */
     public record Login(Optional<String> user, String password) {
         String[] command() {
             return user.map(name -> new String[] {"AUTH", name, password}).orElse(new String[] {"AUTH", password});
@@ -77,7 +77,7 @@ public record RedisSecurity(Optional<Login> redis, Optional<Login> sentinel, Opt
                 Optional.empty());
     }
 
-    /** The same, and encrypted; the files go into that directory. */
+    /** Returns a copy that uses TLS, and writes the PEM files into that directory. */
     public RedisSecurity withTls(Path directory) throws Exception {
         TestingCertificates certificates = new TestingCertificates();
         return new RedisSecurity(
@@ -95,7 +95,7 @@ public record RedisSecurity(Optional<Login> redis, Optional<Login> sentinel, Opt
         return login.map(one -> one.user().isPresent() ? new Login(Optional.empty(), ADMINISTRATOR) : one);
     }
 
-    /** What a Redis' file says about it. */
+    /** Returns the port and security lines of a Redis configuration. */
     List<String> redisLines(int port) {
         List<String> lines = ports(port);
         redis.ifPresent(login -> {
@@ -109,7 +109,7 @@ public record RedisSecurity(Optional<Login> redis, Optional<Login> sentinel, Opt
         return lines;
     }
 
-    /** What a sentinel's file says about it. */
+    /** Returns the port and security lines of a sentinel configuration. */
     List<String> sentinelLines(int port, String master) {
         List<String> lines = ports(port);
         administrator(false)

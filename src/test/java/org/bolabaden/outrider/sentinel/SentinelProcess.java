@@ -17,7 +17,7 @@ public final class SentinelProcess extends ServerProcess {
         this.master = master;
     }
 
-    /** Starts one that monitors these masters, each by its name; {@code lines} are further ones of its file. */
+    /** Starts a sentinel that monitors these masters by name. {@code lines} are added to its configuration. */
     public static SentinelProcess start(
             Path parent, RedisSecurity security, Map<String, RedisProcess> masters, int quorum, List<String> lines) {
         String first = masters.keySet().iterator().next();
@@ -49,7 +49,7 @@ public final class SentinelProcess extends ServerProcess {
         return (String) ask("SENTINEL", "MYID");
     }
 
-    /** What its file says now; see {@link #configuration(String)}. */
+    /** Returns the current text of its configuration file; see {@link #configuration(String)}. */
     public String configuration() {
         try {
             return Files.readString(file());
@@ -58,7 +58,10 @@ public final class SentinelProcess extends ServerProcess {
         }
     }
 
-    /** Puts a file in place, such as an old one, for the next {@link #start()}; it must not run. */
+    /**
+     * Replaces the configuration file, such as with an old one, for the next {@link #start()}. The sentinel must be
+     * stopped.
+     */
     public void configuration(String text) {
         try {
             Files.writeString(file(), text);

@@ -36,7 +36,7 @@ import org.bolabaden.outrider.render.TemplateException;
 import org.bolabaden.outrider.render.TemplateModelBuilder;
 import org.bolabaden.outrider.render.TraefikRouters;
 
-/** What the built-in template makes of a few services, without files and checks of ours. */
+/** Renders the built-in Traefik template for a few services, without files or running checks. */
 final class Renderings {
     private final String node;
     private final List<Service> services = new ArrayList<>();
@@ -50,7 +50,7 @@ final class Renderings {
         this.node = node;
     }
 
-    /** On the node of that name. */
+    /** Renders for the node of that name. */
     static Renderings on(String node) {
         return new Renderings(node);
     }
@@ -64,7 +64,7 @@ final class Renderings {
         return this;
     }
 
-    /** Which backends hold as healthy; unless said, all. */
+    /** Selects the healthy backends; all by default. */
     Renderings up(Predicate<Backend> which) {
         up = which;
         return this;
@@ -77,7 +77,7 @@ final class Renderings {
         return this;
     }
 
-    /** Which of the others are held for coming and going; unless said, none. */
+    /** Selects which of the other backends are held for flapping; none by default. */
     Renderings held(Predicate<Backend> which) {
         held = which;
         return this;
@@ -124,7 +124,7 @@ final class Renderings {
         return this;
     }
 
-    /** Beside these routers of others, and with these middlewares for all. */
+    /** Sets the routers that Traefik already has, and the middlewares for all services. */
     Renderings beside(ExistingTraefik others, String... middlewares) {
         around = Optional.of(others);
         traefik = new NodeSettings.Traefik(
@@ -256,7 +256,7 @@ final class Renderings {
             return this;
         }
 
-        /** Before the backends that shall have it. */
+        /** Sets the check of the backends that are added after this call. */
         ServiceBuilder check(Check other) {
             check = other;
             return this;
@@ -282,7 +282,7 @@ final class Renderings {
             return add(new Endpoint(host, port), local, weight, Optional.empty());
         }
 
-        /** Reached through its node's edge. */
+        /** Adds a backend that is reached through its node's edge. */
         ServiceBuilder edge(String url) {
             return edge(url, false);
         }

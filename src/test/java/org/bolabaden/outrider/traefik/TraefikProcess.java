@@ -27,9 +27,9 @@ import org.bolabaden.outrider.process.FreePorts;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A real Traefik with a file provider, on free ports of loopback; stopped and cleaned away by its handle.
+ * A real Traefik with a file provider, on free loopback ports. Closing stops it and deletes its files.
  *
- * <p>{@code .ci/traefik} fetches the program. Where it is absent its tests are skipped; with {@code CI=true} they fail.
+ * <p>{@code .ci/traefik} fetches the program. Without it the tests are skipped; with {@code CI=true} they fail.
  */
 public final class TraefikProcess implements AutoCloseable {
     private static final String VERSION = "3.6";
@@ -67,7 +67,7 @@ public final class TraefikProcess implements AutoCloseable {
         }
     }
 
-    /** The program; without it the test that asks is skipped, or fails with CI=true. */
+    /** Returns Traefik's executable. If it is missing, the test is skipped, or fails with CI=true. */
     public static Path program() {
         String cache = System.getenv("OUTRIDER_CACHE");
         Path root = cache != null ? Path.of(cache) : Path.of(System.getProperty("user.home"), ".cache", "outrider");
@@ -87,7 +87,7 @@ public final class TraefikProcess implements AutoCloseable {
         return new Builder().entryPoint("web");
     }
 
-    /** What it shall be started with. */
+    /** The settings that Traefik starts with. */
     public static final class Builder {
         private final Map<String, Integer> ports = new LinkedHashMap<>();
         private final Map<String, String> files = new LinkedHashMap<>();
@@ -116,19 +116,22 @@ public final class TraefikProcess implements AutoCloseable {
             return this;
         }
 
-        /** With a default certificate: without one it makes an RSA key at each change, which is most of its work. */
+        /**
+         * Adds a default certificate. Without one, Traefik generates an RSA key at each change, which is most of its
+         * work.
+         */
         public Builder oftenChanged() {
             oftenChanged = true;
             return this;
         }
 
-        /** With a second provider, which takes what is {@link TraefikProcess#put}. */
+        /** Enables the REST provider, for {@link TraefikProcess#put}. */
         public Builder rest() {
             rest = true;
             return this;
         }
 
-        /** For how long Traefik waits for more before it takes a new configuration. */
+        /** Sets how long Traefik waits for further changes before it applies a new configuration. */
         public Builder throttle(Duration other) {
             throttle = other;
             return this;
@@ -206,7 +209,7 @@ public final class TraefikProcess implements AutoCloseable {
         return directory.resolve("traefik.log");
     }
 
-    /** Puts a file into the provider's directory whole, as Outrider does. */
+    /** Writes a file into the provider's directory atomically, as Outrider does. */
     public void write(String name, String text) {
         try {
             Path fresh = Files.writeString(directory.resolve(name + ".new"), text);
@@ -238,7 +241,7 @@ public final class TraefikProcess implements AutoCloseable {
         return ports.get(entryPoint);
     }
 
-    /** What Traefik says of itself, such as {@code http/routers}. */
+    /** Returns the answer of Traefik's API at that path, such as {@code http/routers}. */
     public JsonNode api(String path) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + apiPort + "/api/" + path))
                 .build();
@@ -255,7 +258,7 @@ public final class TraefikProcess implements AutoCloseable {
 
     /** A router or service of the file provider: {@code routers} or {@code services}, and its name. */
     public Optional<JsonNode> live(String kind, String name) {
-        // Without a name it is a message that there is none.
+        // An answer without a name is Traefik's "not found" message.
         return Optional.of(api("http/" + kind + "/" + name + "@file")).filter(one -> one.has("name"));
     }
 

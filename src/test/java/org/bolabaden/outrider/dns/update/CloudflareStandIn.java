@@ -27,9 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Cloudflare's API as it is published, for one zone: tokens, pages, its errors and its limit of requests. What tests do to it
- * besides: it can be stopped and started again, answer with errors of its own, and hold a call back before or after its
- * effect.
+ * Imitates Cloudflare's published API for one zone: tokens, paging, errors and the rate limit. A test can also stop and
+ * restart it, make it fail, and hold a call before or after it takes effect.
  */
 public final class CloudflareStandIn implements AutoCloseable {
     public static final String TOKEN = "tok-Abc123_xyz-secret";
@@ -102,7 +101,7 @@ public final class CloudflareStandIn implements AutoCloseable {
         failing = times;
     }
 
-    /** The token has expired, and this is the next one. */
+    /** Requires this token from now on, as if the old one had expired. */
     public void wants(String other) {
         token = other;
     }
