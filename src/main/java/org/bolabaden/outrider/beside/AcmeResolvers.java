@@ -10,7 +10,10 @@ import org.bolabaden.outrider.traefik.model.KeyTree;
 final class AcmeResolvers {
     private AcmeResolvers() {}
 
-    /** Adds what their challenges lack, and returns the resolver that is to order for the names of other nodes. */
+    /**
+     * Adds to {@code lacks} the settings that the resolvers' ACME challenges need. Returns the resolver that should
+     * order certificates for the host names of other nodes.
+     */
     static Optional<String> check(
             KeyTree settings, Map<String, EntryPoint> entryPoints, Optional<EntryPoint> secure, Lacks lacks) {
         KeyTree resolvers = settings.at("certificatesResolvers");
@@ -26,7 +29,8 @@ final class AcmeResolvers {
             lacks.warnings.add("Traefik has several certificate resolvers (" + String.join(", ", names)
                     + "): traefik.cert_resolver in watcher.yaml names the one for the other nodes' host names");
         }
-        // Orders that cannot succeed would only spend the authority's limits.
+        // Choose no resolver without an HTTPS entry point, or with TLS-ALPN-01: its orders would fail and use up the
+        // certificate authority's rate limits.
         return chosen.filter(name -> secure.isPresent()
                 && !resolvers.at(name, "acme", "tlsChallenge").exists());
     }

@@ -15,7 +15,10 @@ import org.bolabaden.outrider.traefik.model.EntryPoint;
  * @param subnet a range that, by the user's word, has only nodes in it
  */
 public record FleetAddresses(String own, List<String> nodes, Optional<String> subnet) {
-    /** Adds what that entry point lacks. The addresses that it trusts already stay. */
+    /**
+     * Adds to {@code lacks} the changes that the entry point needs for the PROXY protocol between the nodes. The
+     * addresses that it already trusts are kept.
+     */
     void check(EntryPoint entryPoint, Lacks lacks) {
         String name = entryPoint.name();
         List<String> trusted = entryPoint.proxyProtocol().trustedIps();
@@ -37,7 +40,10 @@ public record FleetAddresses(String own, List<String> nodes, Optional<String> su
         }
     }
 
-    /** Refuses a subnet with which strangers can arrive, or that misses a node. */
+    /**
+     * Refuses the user's subnet if it misses a node, or would trust strangers because it is public or includes Docker's
+     * gateway.
+     */
     void checkSubnet(TraefikContainer traefik) throws UnknownTraefikException {
         if (subnet.isEmpty()) {
             return;

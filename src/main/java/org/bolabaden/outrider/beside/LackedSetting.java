@@ -9,7 +9,7 @@ import java.util.List;
 record LackedSetting(List<String> keys, JsonNode value) {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    /** A section that switches a feature on by being there. */
+    /** Creates an empty section, such as {@code api}, whose presence switches a Traefik feature on. */
     static LackedSetting section(String... keys) {
         return new LackedSetting(List.of(keys), NODES.objectNode());
     }

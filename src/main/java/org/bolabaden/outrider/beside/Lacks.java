@@ -3,14 +3,14 @@ package org.bolabaden.outrider.beside;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects what a Traefik lacks. */
+/** Collects the changes that the user's own Traefik needs to work with Outrider. */
 final class Lacks {
-    /** Commands that have to run on the host before the edit. */
+    /** Commands that the user must run on the host before editing Traefik's configuration. */
     final List<String> before = new ArrayList<>();
 
     final List<LackedSetting> settings = new ArrayList<>();
 
-    /** The keys that have to go. */
+    /** The keys to remove from Traefik's static configuration. */
     final List<List<String>> removals = new ArrayList<>();
 
     /** Mounts and published ports, in the short form of Compose and {@code docker run}. */

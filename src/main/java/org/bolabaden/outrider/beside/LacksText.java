@@ -79,7 +79,10 @@ record LacksText(TraefikContainer traefik, StaticConfiguration settings, Lacks l
         return settings.form().isFile() ? lines : items(settings.form() == SettingsForm.FLAGS ? "" : "-e ", lines);
     }
 
-    /** As items of a list in a Compose file, or as arguments of {@code docker run} behind that option. */
+    /**
+     * Formats the texts as list items for a Compose file, or as arguments of {@code docker run}, each after
+     * {@code option}.
+     */
     private List<String> items(String option, List<String> texts) {
         return texts.stream()
                 .map(text ->
@@ -87,7 +90,11 @@ record LacksText(TraefikContainer traefik, StaticConfiguration settings, Lacks l
                 .toList();
     }
 
-    /** @param apostrophe how one is written between apostrophes */
+    /**
+     * Puts the text in single quotes if it needs them.
+     *
+     * @param apostrophe the escape for a single quote within the text
+     */
     private static String quoted(String text, String apostrophe) {
         return text.matches("[A-Za-z0-9_=,./:@-]*[A-Za-z0-9/]") ? text : "'" + text.replace("'", apostrophe) + "'";
     }

@@ -18,7 +18,11 @@ record RouteDirectory(Path onHost, Map<Path, Path> mounted) {
     // Not below /etc/traefik: Docker cannot make a mount point in a directory that is mounted read-only.
     private static final Path NEW = Path.of("/outrider");
 
-    /** @param spare the host's directory for a Traefik that has none */
+    /**
+     * Chooses the directory for Outrider's files, and adds to {@code lacks} what Traefik needs to read it.
+     *
+     * @param spare the directory on the host to use if Traefik has none there
+     */
     static RouteDirectory find(TraefikContainer traefik, KeyTree settings, Path spare, Lacks lacks)
             throws UnknownTraefikException {
         KeyTree provider = settings.at("providers", "file");
@@ -50,7 +54,11 @@ record RouteDirectory(Path onHost, Map<Path, Path> mounted) {
         return new RouteDirectory(spare, mounted);
     }
 
-    /** Traefik reads either one file or a directory. The file's own directory may have files that are not for Traefik. */
+    /**
+     * Plans a new directory for a Traefik that reads a single file or none. Traefik cannot read both a file and a
+     * directory, so the file is mounted or copied into the new one. The file's own directory is not used: it may have
+     * files that are not for Traefik.
+     */
     private static RouteDirectory ofFile(TraefikContainer traefik, String filename, Path spare, Lacks lacks)
             throws UnknownTraefikException {
         lacks.settings.add(LackedSetting.text(NEW.toString(), "providers", "file", "directory"));

@@ -71,7 +71,7 @@ enum SettingsForm {
                 : setting.isSection() ? "true" : setting.value().asText();
     }
 
-    /** These values read the same in JSON, YAML and TOML. */
+    /** Formats the setting's value in a syntax that is valid in JSON, YAML and TOML alike. */
     private static String typed(LackedSetting setting) {
         return setting.value().isArray()
                 ? setting.value().valueStream().map(Object::toString).collect(Collectors.joining(", ", "[", "]"))

@@ -32,7 +32,7 @@ record StaticConfiguration(SettingsForm form, KeyTree tree, Optional<Path> file,
     }
 
     static StaticConfiguration of(TraefikContainer traefik, ContainerFiles files) throws IOException {
-        // What a shell gives to Traefik is not in Docker's description.
+        // If "sh -c" starts Traefik, "docker inspect" does not show the flags that Traefik really gets.
         if (traefik.words().stream().anyMatch(word -> word.matches("-[a-z]{0,3}c"))) {
             throw new UnknownTraefikException(traefik + " starts Traefik by a shell, so its settings are unknown:"
                     + " give Traefik's flags as the container's command, or in a traefik.yml");
@@ -53,7 +53,9 @@ record StaticConfiguration(SettingsForm form, KeyTree tree, Optional<Path> file,
                 false);
     }
 
-    /** Where Traefik looks, in its order. */
+    /**
+     * Returns the paths at which Traefik looks for its static configuration file, in the order in which it tries them.
+     */
     private static List<Path> candidates(TraefikContainer traefik) {
         Map<String, String> environment = traefik.environment();
         boolean flagged = traefik.words().stream().anyMatch(word -> word.startsWith("-"));
@@ -100,7 +102,10 @@ record StaticConfiguration(SettingsForm form, KeyTree tree, Optional<Path> file,
         return all;
     }
 
-    /** These keys in the user's spelling. A flag that spells an entry point differently may rename it. */
+    /**
+     * Returns the keys in the upper and lower case of the user's configuration. A suggested flag that spelt an entry
+     * point differently might rename it.
+     */
     List<String> spelt(List<String> keys) {
         List<String> spelt = new ArrayList<>();
         KeyTree below = tree;

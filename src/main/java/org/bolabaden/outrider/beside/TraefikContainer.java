@@ -51,14 +51,14 @@ record TraefikContainer(JsonNode inspected) {
                 || TraefikLaunch.of(image(), words(), environment(), Map.of()).isPresent();
     }
 
-    /** Its flags, or without any its variables, by name in lower case. */
+    /** Returns Traefik's command-line flags by lower-case name, or its environment variables if it has no flags. */
     Map<String, String> flags() {
         return TraefikLaunch.of("traefik", words(), environment(), Map.of())
                 .orElseThrow()
                 .flags();
     }
 
-    /** The release that its image claims. */
+    /** Returns Traefik's version according to the image's label or tag. */
     Optional<TraefikVersion> version() {
         return Stream.of(label("org.opencontainers.image.version"), image().replaceFirst("@.*", ""))
                 .filter(any -> image().matches("(.*/)?traefik([:@].*)?"))
@@ -71,7 +71,7 @@ record TraefikContainer(JsonNode inspected) {
         return inspected.at("/Config/Image").asText();
     }
 
-    /** Empty text if it has no such label. */
+    /** Returns the value of the container's label; empty text if it has no such label. */
     String label(String name) {
         return inspected.at("/Config/Labels").path(name).asText();
     }
@@ -122,7 +122,7 @@ record TraefikContainer(JsonNode inspected) {
         return networkMode().equals("host");
     }
 
-    /** The values of that key, such as {@code Gateway}, in each of its networks. */
+    /** The values of that key, such as {@code Gateway}, in each of the container's networks. */
     List<String> ofNetworks(String key) {
         return inspected
                 .at("/NetworkSettings/Networks")
@@ -153,7 +153,7 @@ record TraefikContainer(JsonNode inspected) {
         return ports;
     }
 
-    /** Names no setting: the environment may hold tokens. */
+    /** Returns only the container's name, because its environment may hold tokens. */
     @Override
     public String toString() {
         return name();

@@ -24,10 +24,10 @@ public final class TraefikNeeds {
     private final Optional<String> resolver;
 
     /**
-     * Judges it.
+     * Works out which changes this Traefik needs.
      *
-     * @param running the release that its API names
-     * @param spare the host's directory for a Traefik that has none
+     * @param running the version that Traefik's API reports
+     * @param spare the directory on the host for Outrider's files, if Traefik has none there
      */
     TraefikNeeds(
             TraefikContainer traefik,
@@ -81,7 +81,7 @@ public final class TraefikNeeds {
         return List.copyOf(lacks.warnings);
     }
 
-    /** The lines for the user. */
+    /** Returns the lines that tell the user what to change in Traefik. */
     public List<String> text() {
         return new LacksText(traefik, settings, lacks).lines();
     }
@@ -105,7 +105,10 @@ public final class TraefikNeeds {
                 .toList();
     }
 
-    /** The entry point's name if watcher.yaml has to have it: for a resolver, or because discovery would take another one. */
+    /**
+     * Returns the entry point's name if watcher.yaml must state it, and else empty text. It must if a certificate
+     * resolver is used, or if discovery would guess another entry point.
+     */
     private String named(Optional<EntryPoint> entryPoint, int port, String usual) {
         Optional<String> guessed = EntryPoint.forVisitors(port, usual, settings.entryPoints());
         return entryPoint

@@ -19,7 +19,11 @@ record VisitorPorts(Optional<EntryPoint> secure, Optional<EntryPoint> plain, int
     static final int HTTPS = 443;
     static final int HTTP = 80;
 
-    /** @param address this node's */
+    /**
+     * Finds Traefik's entry points for visitors, and the port at which other nodes reach them.
+     *
+     * @param address this node's address
+     */
     static VisitorPorts find(TraefikContainer traefik, Map<String, EntryPoint> all, String address, Lacks lacks)
             throws UnknownTraefikException {
         Optional<EntryPoint> secure = behind(HTTPS, "websecure", traefik, all);
@@ -71,13 +75,13 @@ record VisitorPorts(Optional<EntryPoint> secure, Optional<EntryPoint> plain, int
                 || (literal.isPresent() && literal.equals(HostName.literal(address)));
     }
 
-    /** For {@code discovery.edge}; empty if its default is right. */
+    /** Returns the URL to set as {@code discovery.edge}; empty if the default is right. */
     Optional<String> edge(String address) {
         return Optional.of((secure.isPresent() ? "https://" : "http://") + bracketed(address) + ":" + port)
                 .filter(any -> secure.isEmpty() || port != HTTPS);
     }
 
-    /** Those to which other nodes pass requests on. An entry point that only redirects gets none. */
+    /** Returns the entry points to which other nodes pass requests on. An entry point that only redirects gets none. */
     List<EntryPoint> ofHops() {
         return Stream.of(secure, plain.filter(one -> one.redirect().isEmpty()))
                 .flatMap(Optional::stream)

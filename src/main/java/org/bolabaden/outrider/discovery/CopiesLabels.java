@@ -14,8 +14,8 @@ import org.bolabaden.outrider.traefik.model.Rule;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
- * The setting for copies that this node's labels give each host. One router's setting holds for all routers of its
- * hosts. Pure.
+ * What this node's labels say about copies of each host on other nodes: pool them, use one at a time, or share nothing.
+ * One router's setting holds for all routers of its hosts. Pure.
  *
  * @param said the strictest setting of each host that has one
  * @param kept why a host is not shared with other nodes

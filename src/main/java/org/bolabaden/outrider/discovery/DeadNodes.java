@@ -13,8 +13,9 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Tells a dead node from one whose Outrider alone has stopped. The proxies of such a node serve on, so it keeps its
- * names. A silent node is dead when two connections in a row to its Traefik have failed. Thread-safe, and never blocks.
+ * Finds out whether a silent node is dead, or only its Outrider has stopped. In the second case its proxies serve on,
+ * so it stays the owner of its host names. A silent node is dead when two connections in a row to its Traefik have
+ * failed. Thread-safe, and never blocks.
  */
 final class DeadNodes {
     private static final int FALL = 2;
@@ -63,7 +64,7 @@ final class DeadNodes {
     }
 
     /**
-     * Takes the present contact with the peers, and starts the connections to silent nodes that are due.
+     * Marks the peers that answer as alive, and starts a test connection to each silent peer whose next test is due.
      *
      * @param signs the address to try for every other node of the fleet
      */

@@ -41,8 +41,8 @@ record DiscoveredState(Configuration files, SharedServices.Known known, SharedSe
     }
 
     /**
-     * Returns true if these inputs would give this state again. Only a route that is gone changes with time alone: it
-     * is forgotten.
+     * Returns true if merging these inputs would give this same state. Always false while a removed route is still
+     * remembered, because that route expires without any change of the inputs.
      */
     boolean isOf(Configuration otherFiles, SharedServices.Known otherKnown) {
         return files.equals(otherFiles)

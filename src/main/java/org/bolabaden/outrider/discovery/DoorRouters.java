@@ -24,10 +24,11 @@ import org.bolabaden.outrider.traefik.model.Rule;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
- * The routers at one of a node's two entry points for visitors, and what each needs of the hop by headers. Pure.
+ * The routers at one of a node's two entry points for visitors (HTTPS or plain HTTP), each with its {@link HopNeeds}:
+ * the conditions under which another node may forward its requests without the PROXY protocol. Pure.
  *
- * <p>Another node passes a request on for one route, but the owner's Traefik chooses among all its routers. So a route also has the needs
- * of every router that may get its requests instead.
+ * <p>Another node forwards a request for one route, but the owner's Traefik chooses among all its routers. So a route
+ * also inherits the conditions of every router that may get its requests instead.
  */
 final class DoorRouters {
     private final EdgeScheme scheme;
@@ -84,8 +85,8 @@ final class DoorRouters {
     }
 
     /**
-     * Returns true if the node's address may lead to that other entry point instead: it has the same port, or routers
-     * that visitors are not meant to reach.
+     * Returns true if requests from other nodes might arrive at {@code other} instead of the visitors' entry point. An
+     * entry point counts if it has the same port, or has routers that visitors are not meant to reach.
      */
     private boolean isRival(EntryPoint other, List<Router> working) {
         Set<String> here = working.stream()
@@ -111,12 +112,15 @@ final class DoorRouters {
         return byName.containsKey(router.name());
     }
 
-    /** Returns the passages of a router that is {@linkplain #has at this entry point}. */
+    /**
+     * Returns the chains of routers, middlewares and services that the router's requests can pass. The router must be
+     * {@linkplain #has at this entry point}.
+     */
     List<Passage> passages(Router router) {
         return judged(router).passages();
     }
 
-    /** Returns this entry point's routers that take hosts which they do not name. */
+    /** Returns this entry point's routers whose rules match hosts without naming them, such as catch-alls. */
     Stream<WideRouter> wideRouters() {
         return wide.stream()
                 .filter(this::has)
@@ -168,8 +172,9 @@ final class DoorRouters {
     }
 
     /**
-     * Returns the needs that a route inherits from another router. If that router is not offered, no other node knows
-     * its address list.
+     * Returns the conditions for forwarding that a route inherits from another router that may get its requests. If
+     * that router has an address list and is not shared, no other node can apply the list, so the owner must see the
+     * visitor's own address.
      */
     private HopNeeds inherited(Router other, boolean offered) {
         HopNeeds needs = judged(other).needs();

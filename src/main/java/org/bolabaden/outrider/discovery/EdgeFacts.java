@@ -11,8 +11,8 @@ import org.bolabaden.outrider.registry.EdgeScheme;
  * The settings of a node's Traefik that decide which hop other nodes may use, and how this node's own routers must
  * rank.
  *
- * @param provable whether Outrider writes the routers that prove the way into that Traefik
- * @param quiet whether that Traefik logs nothing for such a proof, so that it can be repeated often
+ * @param provable whether Outrider writes the routers with which other nodes test their connections to that Traefik
+ * @param quiet whether that Traefik logs nothing for such a test, so that it can be repeated often
  * @param carries whether the node can pass requests on by the PROXY hop
  * @param wide the routers that take hosts which they do not name, such as a catch-all
  * @param tlsOptions the names of the TLS options that its files define and that ask for no client certificate

@@ -27,8 +27,8 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 import org.bolabaden.outrider.traefik.model.TraefikService;
 
 /**
- * Says what a router needs of the hop by headers, on which the owner sees a node's address in place of the visitor's.
- * Pure.
+ * Decides under which conditions another node may forward a router's requests without the PROXY protocol. On this "hop
+ * by headers" the owner sees the forwarding node's address in place of the visitor's. Pure.
  *
  * <p>The judge lists what is known to be safe, never what is known to be dangerous: a plugin, an unknown type and an
  * unknown key of any part on the request's way all need the visitor's own address.
@@ -73,7 +73,10 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
                 : ". Or, if it lets in the same visitors from any address, name it under discovery.harmless in services.yaml";
     }
 
-    /** Returns what a router needs of the hop, given the passages that its requests can take. */
+    /**
+     * Returns the conditions under which a router's requests may be forwarded without the PROXY protocol. They follow
+     * from the entry point, and from each router, middleware and service that the requests can pass.
+     */
     HopNeeds needs(List<Passage> passages) {
         Stream<HopNeeds> parts = passages.stream()
                 .flatMap(passage -> Stream.of(
@@ -239,7 +242,8 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
     }
 
     /**
-     * Returns the kind of middleware, such as a login, that may answer in place of the application on these passages.
+     * Returns the kind of middleware, such as a login, that may answer in place of the application when a request
+     * passes one of these middleware chains.
      */
     static RouteGuard guardOf(List<Passage> passages) {
         return passages.stream()

@@ -19,7 +19,10 @@ record HomeShadows(NodeName self, HostOffers host) {
         return Stream.of(EdgeScheme.values()).flatMap(scheme -> refused(scheme).map(router -> closed(router, scheme)));
     }
 
-    /** The routers of other nodes whose requests this node refuses at that entry point. */
+    /**
+     * Returns the unshared routers of other nodes whose requests this node must refuse at its entry point for that
+     * scheme.
+     */
     Stream<HomeRouter> refused(EdgeScheme scheme) {
         if (isEachNodesOwn()) {
             return Stream.empty();
@@ -45,8 +48,9 @@ record HomeShadows(NodeName self, HostOffers host) {
     }
 
     /**
-     * Whether that node judges the router's requests itself. It does if it alone offers routes for the host, one of them is for all of the
-     * host, and no router of this node ranks between that one and the router.
+     * Returns true if the unshared router's requests are forwarded to its node anyway, so that this node need not
+     * refuse them. That holds if no other node offers routes for the host, one route covers the whole host, and no
+     * router of this node ranks between that route and the unshared router.
      */
     private boolean getsAllRequests(NodeName node, HomeRouter shadow, EdgeScheme scheme) {
         return host.routes().keySet().equals(Set.of(node))
@@ -72,9 +76,10 @@ record HomeShadows(NodeName self, HostOffers host) {
     }
 
     /**
-     * Returns true if an offered route or a catch-all takes the unshared router's requests with no lower priority, or
-     * this node has such a router itself that no other one outranks. A route that has gone does not count beside a live
-     * one, to which its requests would fall.
+     * Returns true if the requests for another node's unshared router already have a router with the same rule here, so
+     * that they need not be refused. That may be a shared route or a catch-all of at least the same priority, or an
+     * unshared router of this node that is not outranked. A removed route does not count while the host has a live
+     * route, to which its requests would fall.
      */
     private boolean isCovered(HomeRouter shadow, EdgeScheme scheme) {
         boolean allGone = host.allRoutes().allMatch(route -> route.gone().isPresent());
@@ -91,7 +96,10 @@ record HomeShadows(NodeName self, HostOffers host) {
                                         || (!host.wide().contains(router) && !isOutranked(router, shadow, scheme))));
     }
 
-    /** Whether a router with another rule ranks between this node's own router and the other node's, and so may take its requests. */
+    /**
+     * Returns true if a router with a different rule ranks between this node's router {@code own} and the other node's
+     * router {@code shadow}. It could then take requests that are meant for {@code shadow}.
+     */
     private boolean isOutranked(HomeRouter own, HomeRouter shadow, EdgeScheme scheme) {
         IntStream offered = host.allRoutes()
                 .filter(route -> !route.rule().equals(own.rule()))

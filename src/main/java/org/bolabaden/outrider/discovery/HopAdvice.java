@@ -88,7 +88,10 @@ record HopAdvice(HopChoices fleet) {
                 && (scheme == EdgeScheme.HTTPS || (!redirects && fleet.hasRoutes(fleet.self(), scheme)));
     }
 
-    /** Whether, by the settings of all nodes, another node's requests come here by headers. */
+    /**
+     * Returns true if the nodes' settings make at least one peer forward requests to this node without the PROXY
+     * protocol.
+     */
     private boolean comesByHeaders(EdgeScheme scheme) {
         return !fleet.nodes().peers().isEmpty()
                 && (!takesProxy(scheme) || !withoutHaproxy().isEmpty());

@@ -73,8 +73,8 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     }
 
     /**
-     * Returns the URL to which this node sends requests for that entry point: the entry point's own, or that of the
-     * node on a detour.
+     * Returns the URL to which this node sends requests for another node's entry point. If the requests take a detour
+     * through a third node, this is the third node's URL.
      */
     Optional<URI> edge(NodeDoor door) {
         return ownEdge(door).flatMap(any -> ownEdge(entered(door)));
@@ -92,8 +92,8 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     }
 
     /**
-     * Returns the entry point at which requests for that one arrive first, which differs on a detour. This node's hop
-     * is chosen for the first one.
+     * Returns the entry point to which this node connects in order to reach {@code door}: that entry point itself, or
+     * the third node's on a detour. The kind of hop is chosen for the returned entry point.
      */
     private NodeDoor entered(NodeDoor door) {
         return detour(door.node()).map(way -> new NodeDoor(way, door.scheme())).orElse(door);
@@ -282,7 +282,10 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                         .isPresent();
     }
 
-    /** Returns the proof of the way to that entry point. A proof holds only for the address at which it was made. */
+    /**
+     * Returns the result of the test connections to that entry point; empty if it was not tested at its present
+     * address.
+     */
     private Optional<HopProof> proof(NodeDoor door) {
         NodeDoor first = entered(door);
         return Optional.ofNullable(known.proofs().get(first))
@@ -300,8 +303,8 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     }
 
     /**
-     * Returns the ways to other nodes that have to be proven. A link that is known to be missing is left out, so that
-     * it is tried anew as soon as it is back.
+     * Returns the other nodes' entry points that this node has to test. A node without a direct link is left out, so
+     * that it is tested anew as soon as the link is back.
      */
     Map<NodeDoor, OwnerProofs.Question> ownerQuestions() {
         Map<NodeDoor, OwnerProofs.Question> questions = new TreeMap<>();
@@ -330,7 +333,10 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
                         .isPresent();
     }
 
-    /** Returns what has to be proven of this node's own Traefik and HAProxy, given these proofs of the other nodes. */
+    /**
+     * Returns what to test through this node's own Traefik and HAProxy: the other nodes' entry points that accept the
+     * PROXY header according to {@code proofs}, each with its host names.
+     */
     ListenerProofs.Question listenerQuestion(Endpoint bind, Map<NodeDoor, HopProof> proofs) {
         Map<NodeDoor, List<String>> hosts = new TreeMap<>();
         doors().filter(door -> wantsProxy(door)

@@ -103,8 +103,9 @@ public record HopNeeds(
     }
 
     /**
-     * Returns these needs, excused if the earlier ones were, so that an upgrade takes no site down on a suspicion. The
-     * excuse ends with the suspicion, and does not cover a new one.
+     * Returns these conditions with the earlier {@code excused} flag, which keeps a route shared that an earlier
+     * release shared. An upgrade thus takes no site down for a risk that is only suspected. The flag is dropped when
+     * the risk is gone, is certain, or has a new cause.
      */
     HopNeeds after(HopNeeds before) {
         boolean suspected = (level != Level.NOTHING || !repeated.isEmpty()) && !certain;

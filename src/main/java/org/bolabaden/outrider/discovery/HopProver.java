@@ -32,10 +32,13 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.traefik.HopRouters;
 
-/** Keeps {@link KnownHops} up to date and on the disk, on a thread of its own: proofs wait for nodes that may be dead. */
+/**
+ * Tests this node's connections to the other nodes, and saves the results as {@link KnownHops}. It has its own thread,
+ * because a test may wait for a dead node.
+ */
 final class HopProver implements AutoCloseable {
     private static final Duration PACE = Duration.ofSeconds(1);
-    // A turn may be long, because each node and each name may take seconds.
+    // The worker counts as stuck if one round takes longer. Testing a node or resolving a name may take seconds each.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
     private static final Duration BETWEEN_COMPARISONS = Duration.ofSeconds(10);
     private static final int KEY_BYTES = 16;
@@ -102,7 +105,10 @@ final class HopProver implements AutoCloseable {
         return known;
     }
 
-    /** Why the other nodes cannot prove their ways to this one. */
+    /**
+     * Returns why the file of Traefik routers with which other nodes test their connections to this node cannot be
+     * updated.
+     */
     Optional<String> fault() {
         return fault;
     }
@@ -122,7 +128,8 @@ final class HopProver implements AutoCloseable {
         Map<String, List<InetAddress>> resolved = names.resolve(hosts.of(
                 List.of(now, offersByNode), () -> PeerEdges.names(now.settings(), now.registry(), offersByNode)));
         publish(new KnownHops(key, resolved, known.proofs(), known.listener(), known.through(), known.faults()));
-        // The file with the hop routers is compared every ten seconds, and at each turn after a failure.
+        // This number expires the cached result, so that outrider-hop.yaml is checked every ten seconds, and on every
+        // call after a failure.
         long round = System.nanoTime() / (fault.isEmpty() ? BETWEEN_COMPARISONS.toNanos() : 1);
         Questions asked = questions.of(List.of(now, offersByNode, known, round), () -> {
             HopChoices choices = HopChoices.of(now.settings(), now.registry(), offersByNode, known);

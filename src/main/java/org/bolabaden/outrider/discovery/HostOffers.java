@@ -55,8 +55,8 @@ record HostOffers(
     }
 
     /**
-     * Returns true if this node has the same catch-all, since each node's catch-all is its own. Priorities are not
-     * compared: they differ if they come from rules with the nodes' names in them.
+     * Returns true if the other node's router is a catch-all that this node has too. Each node then uses its own.
+     * Priorities are not compared: they differ if they come from rules with the nodes' names in them.
      */
     private static boolean isCatchAllOfBoth(NodeOffers.HomeRouter router, NodeOffers nodeOffers, HostOffers host) {
         return host.wide.stream()

@@ -26,7 +26,10 @@ public final class LastDiscovered {
         }
     }
 
-    /** The claims of Traefik's labels, with which Outrider's own labels compete. */
+    /**
+     * Returns the hosts that the nodes claim by Traefik's labels, as last saved. Containers with {@code outrider.http}
+     * may compete for the same hosts.
+     */
     public static HeardClaims claims(NodeSettings settings, Registry files) {
         try {
             return settings.discovery().isEmpty()

@@ -94,8 +94,9 @@ final class MergedConfiguration {
     }
 
     /**
-     * Updates the claims. Returns true if a name passed between Traefik's labels and Outrider's own labels. The services of
-     * Outrider's labels are part of the files, so the files have changed then.
+     * Recomputes which hosts the nodes claim by Traefik's labels. Returns true if a host thereby moved between such a
+     * label and {@code outrider.http}. That shows as a change of {@code files}, which includes the services of
+     * Outrider's labels.
      */
     boolean updateClaims(Configuration now) {
         SharedServices.Known known = discovered.apply(now);

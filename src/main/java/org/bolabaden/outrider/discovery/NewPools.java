@@ -19,8 +19,9 @@ import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * The hosts that have become a pool though neither a label nor services.yaml asks for one. A second copy of an
- * application with data is often a mistake, so the operator is notified once. Immutable and pure.
+ * The hosts whose requests are now balanced over copies on several nodes (a pool), though neither a label nor
+ * services.yaml asks for that. A second copy of an application with data is often a mistake, so the operator is
+ * notified once. Immutable and pure.
  *
  * @param told when each host was reported; it stays here as long as it is served, so that a twin's restart is not
  *     reported again

@@ -22,7 +22,7 @@ final class NodeLinks implements AutoCloseable {
         offers.tell(watch.look(peers.of(List.of(fleet), fleet::linked)));
     }
 
-    /** Returns the time until the next look is due. */
+    /** Returns the time until the links to the other nodes must be checked again. */
     Duration pause() {
         return watch.pause();
     }

@@ -13,7 +13,8 @@ import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Keeps the way to a node that is renamed or gets another address, until the new way is proven. Immutable and pure.
+ * Keeps sending requests to a node's old name and address after either has changed, until test connections show that
+ * the new ones work. Immutable and pure.
  *
  * <p>Such a change reaches services.yaml on each node and the node's own watcher.yaml at different times. In between,
  * the node's edge does not match its entry, or its Outrider is not heard. A renamed node is recognised by its address.
@@ -36,12 +37,12 @@ record NodeMoves(
         Map<NodeName, NodeName> renamed) {
     static final NodeMoves NONE = new NodeMoves(Map.of(), Map.of(), Map.of(), Map.of(), KnownHops.NOTHING, Map.of());
 
-    /** An old way is held no longer than this, because the former address may be given to another machine. */
+    /** A node's former address is used no longer than this, because it may be given to another machine. */
     static final Duration LONGEST_HOLD = Duration.ofMinutes(10);
 
     private static final Duration OVERLAP = Duration.ofMinutes(1);
 
-    /** Returns true if no move is under way, so that the passing of time changes nothing. */
+    /** Returns true if no renaming or address change of a node is in progress, so that nothing here can expire. */
     boolean isAtRest() {
         return held.isEmpty() && left.isEmpty();
     }
@@ -101,8 +102,8 @@ record NodeMoves(
         }
 
         /**
-         * Finds the new name of a renamed node: the peer that now has the old way's address. A peer that already had a
-         * way of its own is another node.
+         * Finds the new name of a renamed node: the peer that now has its address. A peer that was already known before
+         * the renaming is a different node.
          */
         Optional<NodeName> successor(ProvenWay old) {
             Set<NodeName> earlier =
@@ -115,8 +116,8 @@ record NodeMoves(
         }
 
         /**
-         * Keeps the way to a renamed node under its former name. Until the node is heard under its new name, its last
-         * offers hold like those of any silent node.
+         * Keeps a renamed node reachable under its former name. Until it reports under its new name, its last routes
+         * stay valid, like those of any silent node.
          */
         void ofRenamed(ProvenWay old, NodeName name) {
             NodeName former = old.node();

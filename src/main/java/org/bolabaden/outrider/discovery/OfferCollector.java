@@ -169,8 +169,9 @@ final class OfferCollector {
     }
 
     /**
-     * An entry point that redirects to HTTPS does so for the visitors of other nodes too. A plain router that ranks above
-     * the redirect gets the requests itself, so its leg stays, with its needs.
+     * Adds plain HTTP to an HTTPS route if this node's entry point redirects to HTTPS, so that visitors of other nodes
+     * get the redirect too. A route whose own HTTP router outranks the redirect is left unchanged, with that router's
+     * conditions for forwarding.
      */
     private OfferedRoute withRedirect(OfferedRoute route) {
         return route.leg(EdgeScheme.HTTPS)

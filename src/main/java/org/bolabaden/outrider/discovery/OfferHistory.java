@@ -79,7 +79,7 @@ record OfferHistory(List<OfferedRoute> routes, Set<String> missed, Map<String, I
 
     /**
      * Finds the key that an earlier release gave the route, which for some routers began with the entry point's name.
-     * Such a route keeps its age and its excuses.
+     * Such a route keeps its age and its {@link HopNeeds#excused} flags.
      */
     private String formerKey(OfferedRoute route, List<OfferedRoute> offered) {
         return routes.stream()

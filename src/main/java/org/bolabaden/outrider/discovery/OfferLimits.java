@@ -10,12 +10,16 @@ import org.bolabaden.outrider.traefik.model.Rule;
 final class OfferLimits {
     private static final Pattern PRINTABLE = Pattern.compile("[\\x20-\\x7e]{1,10000}");
     private static final Pattern PATH = Pattern.compile("/[\\x21-\\x7e]{0,1000}");
-    // The limit on priorities is far from where the next lower priority, or Traefik's own, would overflow.
+    // Priorities are limited to half the int range, so that neither the priorities derived from them nor Traefik's own
+    // overflow.
     private static final int HIGHEST_PRIORITY = Integer.MAX_VALUE / 2 + 1;
 
     private OfferLimits() {}
 
-    /** Whether the route may stand in a proxy's configuration, and is for its host alone. */
+    /**
+     * Returns true if the route's values are safe to write into a proxy's configuration, and its rule matches no other
+     * host.
+     */
     static boolean canBe(OfferedRoute route) {
         return isFullName(route.host())
                 && isRule(route.rule(), route.host())

@@ -95,7 +95,10 @@ public record OfferedRoute(
                 .orElse(List.of());
     }
 
-    /** Returns all that may refuse a visitor of the route. */
+    /**
+     * Returns the route's guards: its address list, its login or similar middleware, and whether it depends on the
+     * visitor's address.
+     */
     Claim.Guard protection() {
         boolean byAddress = legs.values().stream().anyMatch(leg -> leg.needs().level() != HopNeeds.Level.NOTHING);
         return new Claim.Guard(allowed(), guard, byAddress);
@@ -133,7 +136,10 @@ public record OfferedRoute(
                 && protection().letsInLike(other.protection());
     }
 
-    /** Returns the route with the age and the excuses that it had in an earlier reading. */
+    /**
+     * Returns this route with its first-seen time and its {@link HopNeeds#excused} flags carried over from an earlier
+     * reading of Traefik.
+     */
     OfferedRoute after(OfferedRoute known) {
         Map<EdgeScheme, OfferedLeg> next = new EnumMap<>(legs);
         next.replaceAll((scheme, leg) -> known.leg(scheme)

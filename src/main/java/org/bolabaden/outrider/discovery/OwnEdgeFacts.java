@@ -70,7 +70,10 @@ final class OwnEdgeFacts {
                 .findFirst();
     }
 
-    /** HAProxy takes the last address in X-Forwarded-For for the visitor's. That holds only if no visitor can choose it. */
+    /**
+     * Returns true if no visitor can forge the last address in X-Forwarded-For at this entry point. HAProxy passes that
+     * address on as the visitor's.
+     */
     private static boolean knowsItsVisitors(EntryPoint door) {
         return !door.notAppendXForwardedFor() && !door.proxyProtocol().insecure();
     }

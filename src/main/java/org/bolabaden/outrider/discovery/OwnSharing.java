@@ -9,7 +9,9 @@ import org.bolabaden.outrider.ownership.NameOwners;
 import org.bolabaden.outrider.traefik.model.EntryPoint;
 import org.bolabaden.outrider.traefik.model.Router;
 
-/** Gives the names that are passed through the same rules as this node's other routes. Pure. */
+/**
+ * Applies this node's rules for sharing HTTP routes to the host names whose TLS connections are passed through. Pure.
+ */
 record OwnSharing(LocalOnlyRules local, NameOwners owners, NodeAddresses nodes, boolean writesRouters)
         implements SharingPolicy {
 

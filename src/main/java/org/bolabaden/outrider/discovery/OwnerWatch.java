@@ -56,8 +56,8 @@ final class OwnerWatch {
     }
 
     /**
-     * Returns the stored offers with this node's own under its present name, so that its routes keep their age after a
-     * renaming.
+     * Returns the saved routes of all nodes, with this node's entry moved to its present name. Its routes thus keep
+     * their age when it is renamed.
      */
     Map<NodeName, NodeOffers> underPresentName(NodeName self, Map<NodeName, NodeOffers> stored) {
         Map<NodeName, NodeOffers> offers = new TreeMap<>(stored);

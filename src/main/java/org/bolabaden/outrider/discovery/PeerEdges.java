@@ -25,7 +25,10 @@ import org.bolabaden.outrider.registry.Registry;
  */
 record PeerEdges(NodeSettings settings, Registry registry, Map<String, List<InetAddress>> resolved) {
 
-    /** The host names that have to be resolved: of the nodes' addresses, and for edges that are written differently. */
+    /**
+     * Returns the host names to resolve before the nodes' reported edges can be compared with their configured
+     * addresses.
+     */
     static Set<String> names(NodeSettings settings, Registry registry, Map<NodeName, NodeOffers> offers) {
         PeerEdges unresolved = new PeerEdges(settings, registry, Map.of());
         Set<String> names = new TreeSet<>(Set.of(NodeAddresses.ownHost(settings, registry)));

@@ -17,8 +17,8 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * How this node reaches another one at one moment: its name, its edge, and what is proven of the way there. Immutable
- * and pure.
+ * How this node reaches another one at one moment: that node's name, its edge, and the results of the test connections
+ * to it. Immutable and pure.
  *
  * @param addresses the addresses of its edge
  * @param through the entry points that this node reaches through its HAProxy
@@ -51,16 +51,16 @@ record ProvenWay(
     }
 
     /**
-     * Falls back on the earlier way's proofs if this one has none. The prover may drop its proofs a moment before the
-     * change that causes it is seen here.
+     * Falls back on the earlier results of the connection tests if there are none now. {@link HopProver} may drop its
+     * results a moment before the node's new name or address is seen here.
      */
     ProvenWay orProvenAs(ProvenWay earlier) {
         return proofs.isEmpty() ? new ProvenWay(node, said, addresses, earlier.proofs, earlier.through) : this;
     }
 
     /**
-     * Returns true if requests can switch from the old way to this one: this way has been tried, and HAProxy has it if
-     * HAProxy is to carry them.
+     * Returns true if requests can switch from the node's old name or address to this one: it has been tested, and
+     * works through HAProxy if the requests are to go through HAProxy.
      */
     boolean canReplace(ProvenWay old) {
         return !addresses.isEmpty()
@@ -81,8 +81,8 @@ record ProvenWay(
     }
 
     /**
-     * Returns the hops with this way in place of the node's present one. The node's name resolves to this way's
-     * addresses, so that its edge is accepted.
+     * Returns a copy of {@code hops} in which the node has this object's addresses and test results. The node's name
+     * then resolves to these addresses, so that {@link PeerEdges} accepts its edge.
      */
     KnownHops in(KnownHops hops) {
         Map<String, List<InetAddress>> resolved = new TreeMap<>(hops.resolved());

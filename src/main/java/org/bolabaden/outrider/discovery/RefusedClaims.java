@@ -8,11 +8,11 @@ import org.bolabaden.outrider.ownership.Refusal;
 import org.bolabaden.outrider.registry.Forwarding;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** Works out what this node must do about the claims that were refused their name. Pure. */
+/** Works out what this node must do about routes whose node was not accepted as an owner of their host name. Pure. */
 record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusal> refused) {
     /**
-     * Returns the guarded paths of nodes that a host's {@code nodes} leave out. They are refused, or their requests
-     * would fall to the owner's open router.
+     * Returns the guarded paths of containers whose node is not in the host's {@code nodes} list in services.yaml. This
+     * node refuses their requests, which would otherwise reach the owner's unguarded router.
      */
     Stream<Unserved> unserved() {
         return refused.stream()
@@ -21,7 +21,10 @@ record RefusedClaims(NodeName self, List<SharedRoute> routes, List<Refusal> refu
                         .map(requests -> new Unserved(requests, refusal.claim().node(), refusal.reason())));
     }
 
-    /** Removes the routes of other nodes for which this node has no router, so that its other routers make no room for them. */
+    /**
+     * Removes the routes of other nodes for which this node has no router, so that they do not affect the priorities of
+     * its other routers.
+     */
     void removeFrom(Map<String, HostOffers> hosts) {
         refused.stream()
                 .filter(refusal -> !refusal.claim().node().equals(self))

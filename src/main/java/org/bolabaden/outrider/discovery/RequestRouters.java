@@ -18,7 +18,9 @@ import org.bolabaden.outrider.traefik.model.Rule;
  * @param home this node's routers that are not shared
  */
 record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRequest request) {
-    /** Where priorities are equal, this node's label comes first and a catch-all last. */
+    /**
+     * Orders routers by priority, the highest first. Among equals, this node's label comes first and a catch-all last.
+     */
     private static final Comparator<Candidate> ORDER =
             Comparator.comparingInt(Candidate::priority).reversed().thenComparing(Candidate::kind);
 

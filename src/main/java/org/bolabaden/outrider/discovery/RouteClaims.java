@@ -16,7 +16,9 @@ import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.traefik.model.Reach;
 import org.bolabaden.outrider.traefik.model.Rule;
 
-/** Makes a claim of each route that a node offers. Pure. */
+/**
+ * Converts each route that a node offers into a {@link Claim}, the form in which routes compete for a host name. Pure.
+ */
 final class RouteClaims {
     private RouteClaims() {}
 

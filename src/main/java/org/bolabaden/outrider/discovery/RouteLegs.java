@@ -17,8 +17,8 @@ import org.bolabaden.outrider.registry.RouteLeg;
 /**
  * Decides for one route at one entry point which owners this node may pass its requests on to, and by which hop. Pure.
  *
- * <p>A route goes by one hop to all its owners: by the PROXY hop where that reaches every owner that can be reached at all, or where the
- * hop by headers does not either.
+ * <p>A route uses the same kind of hop for all its owners. The PROXY hop is preferred. The hop by headers is used only
+ * if it reaches the same owners and at least one more.
  */
 record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOffers host) {
 

@@ -40,8 +40,8 @@ record RouteService(
             if (node.equals(hops.self())
                     || legs.stream().anyMatch(leg -> leg.edges().containsKey(node))) {
                 Backend backend = backend(shared.name(), node, own, wanted);
-                // A node on the way to another owner may have a twin itself. Then it is the backend, and passes on what
-                // it cannot serve.
+                // On a detour, two owners share the address of the node in between. That node becomes the backend: it
+                // serves from its own twin, and forwards what it cannot serve.
                 backends.merge(
                         backend.id(),
                         backend,

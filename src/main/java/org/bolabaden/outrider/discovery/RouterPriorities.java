@@ -33,7 +33,10 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
         return new RouterPriorities(self, scheme, labels, Rival.of(self, scheme, host));
     }
 
-    /** The usual priority of a route's routers: below this node's own label for it, if there is one. */
+    /**
+     * Returns the normal priority of Outrider's routers for the route. If a local container has a router for it too,
+     * the priority is lower than that router's.
+     */
     int below(SharedRoute shared) {
         String rule = shared.route().rule();
         int claimed = claimed(shared);
@@ -51,8 +54,8 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
     }
 
     /**
-     * Returns the priority of a stand-in for another node's router: one below that router's, unless another route or
-     * its guard may need that number.
+     * Returns the priority for the router that Outrider writes here in place of another node's router. It is one less
+     * than the original's, or the same if another route or its guard may need the lower number.
      */
     int standingIn(int priority) {
         boolean taken = priority - 1 <= PriorityScale.PATTERNS
@@ -61,8 +64,9 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
     }
 
     /**
-     * Returns the priority just above this node's own label. A label that the node had lately counts too, so that a
-     * container which comes back is checked before it serves.
+     * Returns the priority with which Outrider's router overrides the local container's label, to send its visitors to
+     * a twin. A label that the node had lately counts too, so that a container which comes back is checked before it
+     * serves.
      *
      * @return empty if this node has no such label, or a router with an unknown rule has that priority
      */
@@ -91,7 +95,8 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
     }
 
     /**
-     * Returns the guard router that ranks above this node's own label, if that label depends on the visitor's address.
+     * Returns the router that screens forwarded requests before the local container's router gets them; empty if the
+     * container's route does not depend on the visitor's address.
      */
     Optional<RouteLeg.Guard> guard(SharedRoute shared) {
         return own(shared)
@@ -134,8 +139,8 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
     }
 
     /**
-     * Returns true if a catch-all has this priority, so that Traefik would choose by chance. The route names its host,
-     * so it should get the requests.
+     * Returns true if a catch-all router has this priority. Traefik would then choose by chance between it and the
+     * route, although the route names the host and should win.
      */
     private boolean tiesWithCatchAll(int priority) {
         return priority == PriorityScale.CATCH_ALL || rivals(Kind.WIDE).anyMatch(wide -> wide.priority() == priority);
@@ -157,7 +162,10 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
                         !(twinThere && other.rule().equals(shared.route().rule())));
     }
 
-    /** The priority of this node's label, if its visitors may go to the route's other owners. */
+    /**
+     * Returns the priority of the local container's router for the route. It is empty if there is none, or if the
+     * container is no twin of the owners' containers, so that its visitors must not go there.
+     */
     private Optional<Integer> served(SharedRoute shared) {
         return own(shared)
                 .filter(label -> !shared.apart().containsKey(self)
@@ -166,7 +174,10 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
                 .map(OfferedLeg::priority);
     }
 
-    /** This node's label for the route. One that is there comes before one that has gone, as after a router is renamed. */
+    /**
+     * Returns this node's own version of the shared route, from its containers' labels. After a router is renamed both
+     * versions are known for a while, and the existing one is preferred to the removed one.
+     */
     private Optional<OfferedRoute> own(SharedRoute shared) {
         return labels.stream()
                 .filter(label -> label.isUnderSameRule(shared.route())

@@ -60,8 +60,8 @@ record SharedRoute(
     }
 
     /**
-     * Returns the route with a displaced node counted among its owners, so that this node's routers can rank above its
-     * label as for a sick twin.
+     * Adds the node to the route's owners if it has a container for the route but services.yaml gives the host to other
+     * nodes. Outrider's routers can then override that container's label, as they do for an unhealthy twin.
      */
     SharedRoute asTwin(NodeName node) {
         if (!displaces(node)) {

@@ -77,7 +77,10 @@ record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
         return twins.stream().min(Claim.OLDEST_FIRST).orElseThrow();
     }
 
-    /** Returns the living claims that have the same rule as the twins and lost the name to them. */
+    /**
+     * Returns the claims of other containers that have the same rule as these twins, but lost the host name to them.
+     * Claims that were merely replaced are left out.
+     */
     private static List<Claim> apart(List<Claim> twins, List<Refusal> refused) {
         return refused.stream()
                 .filter(refusal -> refusal.kind() != Refusal.Kind.REPLACED)

@@ -139,7 +139,8 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Re
                 .forEach(service -> all.put(service.name(), service));
         all.putAll(discovered);
         files.services().forEach(all::putIfAbsent);
-        // The mark is a hash of texts, so that it is equal in every process.
+        // This fingerprint of the discovered services hashes their texts, not the objects, so that it is equal in every
+        // process.
         int mark = forwarding.toString().hashCode();
         for (Service service : discovered.values()) {
             mark = 31 * mark + (service.name() + " " + service.route() + service.backends()).hashCode();

@@ -31,7 +31,10 @@ record TcpNames(Set<String> hosts) {
         return new TcpNames(hosts);
     }
 
-    /** Whether an HTTPS router gets the connections before the one that would pass another node's claim through. */
+    /**
+     * Returns true if this node has an HTTPS router for the host that Traefik prefers to a TCP router. The host's TLS
+     * connections are then not passed through to the node that claims them.
+     */
     private static boolean outranks(HostOffers host, NameClaim claim, NodeName self) {
         return host.homeOf(self).stream().anyMatch(router -> router.schemes().contains(EdgeScheme.HTTPS))
                 || (claim.kind() == NameClaim.Kind.TCP ? host.allRoutes() : host.routesOf(self).stream())

@@ -14,15 +14,15 @@ public final class Vouching {
     private volatile Set<String> routes = Set.of();
 
     /**
-     * Vouches for nothing yet.
+     * Starts with no route reported as healthy.
      *
-     * @param changed tells the peers
+     * @param changed is run when the set of routes changes, to notify the peers
      */
     Vouching(Runnable changed) {
         this.changed = changed;
     }
 
-    /** Returns the keys of the routes. */
+    /** Returns the keys of the routes that this node reports to its peers as healthy. */
     public Set<String> routes() {
         return routes;
     }

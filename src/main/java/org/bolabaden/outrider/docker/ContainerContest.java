@@ -60,7 +60,7 @@ final class ContainerContest {
         return contest;
     }
 
-    /** The claims that lost a host name to the other kind of label. */
+    /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
     List<Refusal> contested() {
         return List.copyOf(lost);
     }

@@ -8,7 +8,7 @@ import java.time.Instant;
  * @param changed when it was last written, in whole seconds
  */
 public record ContainerFile(String text, Instant changed) {
-    /** Names no content: the file may hold a token. */
+    /** Leaves out the file's content, which may hold a token. */
     @Override
     public String toString() {
         return "a file of " + changed;

@@ -81,8 +81,9 @@ record ContainerPool(List<Member> members, Instant since) {
     }
 
     /**
-     * Returns the pool that stands at this pool's place in the order: itself, or its successor at the same port. A
-     * successor at another port has its own place.
+     * Returns the pool that gets this pool's rank when names and ports are assigned: this pool, or the one that
+     * replaced it at the same port. It is empty if the replacement has another port, since that pool keeps its own
+     * rank.
      */
     Optional<ContainerPool> inItsPlace(List<ContainerPool> pools, NodeStates nodes) {
         List<ContainerPool> successors = ended(nodes).isEmpty()

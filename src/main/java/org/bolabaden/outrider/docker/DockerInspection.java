@@ -55,7 +55,7 @@ public record DockerInspection(DockerApi docker) {
         String target =
                 answer.isPresent() ? stat(answer.get()).path("linkTarget").asText() : "";
         if (!target.isEmpty()) {
-            // Docker names the end of a chain of links.
+            // Following one link is enough: Docker reports the final target of a chain of symbolic links.
             answer = archive(container, target);
         }
         return answer.isPresent() ? Optional.of(unpacked(answer.get(), path)) : Optional.empty();

@@ -39,7 +39,7 @@ record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<Refusal
         return new PublishedHosts(owned, ownership.refused());
     }
 
-    /** The claims that lost to the other kind of label. */
+    /** Returns the claims that lost a host name in a conflict between Traefik's labels and {@code outrider.http}. */
     List<Refusal> contested() {
         return refusals.stream()
                 .filter(refusal -> refusal.kind() == Refusal.Kind.CONTESTED)

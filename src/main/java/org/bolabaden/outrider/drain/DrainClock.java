@@ -19,7 +19,7 @@ public record DrainClock(Optional<Instant> shown, Duration moved) {
     /** A report may be some seconds old when it arrives, so a smaller difference says nothing about the clocks. */
     static final Duration TOLERANCE = Duration.ofSeconds(5);
 
-    /** The clock of a node that shows that time. */
+    /** Creates the clock for a report of drains, from the reporting node's present time. */
     public static DrainClock showing(Instant time) {
         return new DrainClock(Optional.of(time), Duration.ZERO);
     }

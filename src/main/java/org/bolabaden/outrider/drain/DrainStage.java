@@ -117,7 +117,7 @@ public final class DrainStage {
         return inForce(now);
     }
 
-    /** Returns what {@link #settle} returns, and leaves its work to another thread. Never blocks. */
+    /** Returns the drains in force, and has another thread remove the ended ones by {@link #settle}. Never blocks. */
     public Drains settleSoon(Instant now) {
         if (isUnsettled(now)) {
             disk.submit(() -> settle(now));

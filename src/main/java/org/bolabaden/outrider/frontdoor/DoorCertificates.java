@@ -24,7 +24,8 @@ final class DoorCertificates {
     private static final Duration PACE = Duration.ofSeconds(5);
     // A fault is confirmed after this time, since a proxy that is starting shows its default certificate for a moment.
     private static final Duration SECOND_LOOK = Duration.ofSeconds(2);
-    // A turn is short, so a thousand new names spread over about a minute and a silent proxy holds up no turn for long.
+    // One round starts handshakes only for this long. A thousand new names thus spread over about a minute, and a
+    // silent proxy delays no round for long.
     private static final Duration LONGEST_TURN = Duration.ofMillis(100);
     private static final Duration TRUST_KEPT = Duration.ofMinutes(10);
 

@@ -115,7 +115,7 @@ final class DoorRouting {
         return read;
     }
 
-    /** The entry point at which the name has its router, if that ends TLS. */
+    /** Returns the entry point at which Traefik serves the host name over HTTPS; empty if it does not. */
     Optional<String> secureEntryPoint(ServedName name) {
         return fates.get(name) instanceof Fate.Routed routed
                         && routed.entrance().tls()

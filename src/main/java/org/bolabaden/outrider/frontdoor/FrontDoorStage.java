@@ -32,8 +32,8 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the plan's names with this node's edge once a second, on a thread of its own. Most turns ask the proxies
- * nothing.
+ * Checks once a second, on its own thread, that this node's proxies have a router and a valid certificate for each host
+ * name that it should serve. Most rounds use cached results and ask the proxies nothing.
  */
 public final class FrontDoorStage implements Stage, CauseSource {
     private static final Duration PACE = Duration.ofSeconds(1);

@@ -70,7 +70,8 @@ final class RouterTable {
         List<Entry> fitting = named.stream()
                 .filter(entry -> entry.rule.answer(name.host(), name.path()) != Rule.Answer.NO)
                 .toList();
-        // A name whose rules take only paths that cannot be guessed is judged by all its routers.
+        // "/" is only a guess if no path can be derived from the host's rules. So if no router matches it, all routers
+        // of the host are considered.
         List<Router> own = (fitting.isEmpty() && name.path().equals("/") ? named : fitting)
                 .stream().map(Entry::router).toList();
         List<Router> working = own.stream().filter(Router::enabled).toList();
@@ -93,7 +94,8 @@ final class RouterTable {
     }
 
     /**
-     * Returns the entrances at which visitors ask for the name, preferring the visitors' entry points, and then HTTPS.
+     * Returns the routers' entry points, with or without TLS, at which to check the host name. Entry points for
+     * visitors are preferred, and among them HTTPS.
      */
     private static List<Entrance> entrances(List<Router> routers, ServedName name) {
         List<Entrance> all = routers.stream()
@@ -133,8 +135,8 @@ final class RouterTable {
     }
 
     /**
-     * The user's router for a pattern may hand the name to Outrider's service, and Outrider then writes no router for
-     * it.
+     * Looks for a user's router that matches the host by a pattern and leads to Outrider's service. Outrider writes no
+     * router of its own for such a host.
      */
     private Fate byPattern(ServedName name) {
         List<Router> routers = wideOnes(name)

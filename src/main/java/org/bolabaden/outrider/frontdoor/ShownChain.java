@@ -26,7 +26,11 @@ import org.bolabaden.outrider.registry.Endpoint;
 public record ShownChain(List<X509Certificate> chain) {
     private static final int TIMEOUT_MILLIS = 2_000;
 
-    /** Blocks for some seconds at most. Empty if the handshake ended for any other reason before a certificate came. */
+    /**
+     * Fetches the certificate chain that the proxy shows for the host. The chain has no certificates if the proxy
+     * refuses the name; the result is empty if the handshake fails otherwise before a certificate comes. Blocks for
+     * some seconds at most.
+     */
     public static Optional<ShownChain> at(Endpoint door, String host) {
         ChainRecorder recorder = new ChainRecorder();
         try (Socket plain = new Socket(java.net.Proxy.NO_PROXY)) {
@@ -34,7 +38,7 @@ public record ShownChain(List<X509Certificate> chain) {
             plain.setSoTimeout(TIMEOUT_MILLIS);
             greet(plain, host, recorder);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException ended) {
-            // A proxy that wants a client certificate has shown its own by now.
+            // A handshake that fails for lack of a client certificate has already recorded the proxy's chain.
             if (String.valueOf(ended.getMessage()).contains("unrecognized_name")) {
                 return Optional.of(new ShownChain(List.of()));
             }
@@ -62,7 +66,10 @@ public record ShownChain(List<X509Certificate> chain) {
         }
     }
 
-    /** Keeps the chain for a later judgement. Nothing is sent over the connection. */
+    /**
+     * A trust manager that only records the server's certificates, to be verified later. That is safe because no data
+     * is sent over the connection.
+     */
     private static final class ChainRecorder implements X509TrustManager {
         private List<X509Certificate> seen = List.of();
 

@@ -381,7 +381,8 @@ public record BackendHealth(
     private Optional<InetAddress> address(ProbeResult result, Verdict judged) {
         boolean adopted = verdict.adopted()
                 || silence.filter(streak -> streak.before().adopted()).isPresent();
-        // An adopted backend keeps HAProxy's address, which is no worse than an address whose check has just failed.
+        // A backend that is up only because it served before Outrider started keeps the address that HAProxy uses. That
+        // is no worse than an address whose check has just failed.
         return adopted && judged.up() && !result.passed()
                 ? verdict.address()
                 : result.address().map(InetSocketAddress::getAddress).or(verdict::address);

@@ -183,7 +183,8 @@ public final class HealthTracker implements ProbeListener, Stage {
             return judgement.cadence().delay(known.state(), Duration.ZERO, interval, random.getAsDouble());
         }
         Instant now = clock.instant();
-        // Nearly all results are passes while no backend is silent; these skip the question whether the host is remote.
+        // Whether the backend is remote matters only while some backend does not answer, so nearly all results skip
+        // that lookup.
         boolean matters = watch.waits() || ReachabilityEvidence.silent(result);
         boolean elsewhere = judgement.guarded() && matters && elsewhere(backend, result, known);
         if (elsewhere && watch.waits()) {
@@ -222,14 +223,18 @@ public final class HealthTracker implements ProbeListener, Stage {
                 && known.last()
                         .filter(last -> last.passed()
                                 && last.at().isAfter(result.at())
-                                // The bound keeps a clock that was set back from excusing all later timeouts.
+                                // The pass must have begun within the failed check's timeout. Otherwise all timeouts
+                                // would be ignored after the clock was set back.
                                 && last.at()
                                         .isBefore(result.at()
                                                 .plus(backend.check().schedule().timeout())))
                         .isPresent();
     }
 
-    /** Starts the last check that is needed to take a hanging backend out when the previous one is half over. */
+    /**
+     * Returns the delay of an extra, overlapping check for a backend that timed out and is two failures from going
+     * down. The last check then starts about halfway through the one before, which takes a hanging backend out sooner.
+     */
     @Override
     public Optional<Duration> oneMore(Backend backend, ProbeResult failed) {
         State twoToGo = new State.Falling(judgement.thresholds().fall() - 2);

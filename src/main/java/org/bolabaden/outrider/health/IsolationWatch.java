@@ -59,7 +59,8 @@ final class IsolationWatch {
             reachability.isolated(isolation.get());
         }
         link = next;
-        // While isolated, the suspected backends themselves are asked often enough to notice the end.
+        // While this node is cut off, other hosts are probed less often. The regular checks of the silent backends are
+        // enough to notice that the network is back.
         if (isolation.isEmpty() || !now.isBefore(asked.plus(LocalLinkState.PATIENCE))) {
             asked = now;
             reachability.ask();
@@ -74,8 +75,8 @@ final class IsolationWatch {
             end(now, sign.from() + " answers");
         }
         if (!unheard.isEmpty()) {
-            // The answer was to a check from before the silence, which kept that host from being asked anew, so it is
-            // asked now.
+            // Probe other hosts again. This answer proves nothing for backends that fell silent after its check began,
+            // and that running check kept its host from getting a new one.
             reachability.ask();
         }
     }

@@ -14,7 +14,10 @@ import java.time.Instant;
  * </pre>
  */
 sealed interface LocalLinkState {
-    /** Twice a witness's timeout: every host that is alive has answered by then. */
+    /**
+     * How long no other host may answer before this node counts as cut off. It is twice the timeout for
+     * {@link Witnesses}, so every living host has answered by then.
+     */
     Duration PATIENCE = Duration.ofSeconds(1);
 
     /** Nothing suggests that this node's link is broken. */

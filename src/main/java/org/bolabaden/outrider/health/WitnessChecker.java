@@ -21,13 +21,14 @@ import org.bolabaden.outrider.registry.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks witnesses and other backends for the isolation guard, and knows this machine's own addresses. Its thread reads
- * the interfaces and routes every {@link #LOOK}, and asks at most once in {@link #TOGETHER}, however often it is told
- * to.
+ * Probes {@link Witnesses} and other backends to find out whether this node is cut off, and knows this machine's own
+ * addresses. Its thread reads the interfaces and routes every {@link #LOOK}, and probes at most once in
+ * {@link #TOGETHER}, however many requests come.
  */
 public final class WitnessChecker implements ReachabilityCheck, Stage {
     private static final Duration LOOK = Duration.ofSeconds(10);
-    // A turn is a wait of LOOK, and then work that takes milliseconds.
+    // The worker counts as stuck if one round of its loop takes longer. Normally it waits ten seconds and works for
+    // milliseconds.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(1);
     // Requests to ask other hosts are batched for this time. TimeoutStreak.PROMPT relies on it.
     private static final Duration TOGETHER = Duration.ofMillis(50);

@@ -22,8 +22,8 @@ import org.bolabaden.outrider.registry.UpstreamTls;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * The hosts that the isolation guard asks beside the other backends: those in the settings, the other nodes' Outriders,
- * and the default gateways. It tries to connect, and counts even a refusal as an answer.
+ * The hosts that this node probes, besides other backends, to find out whether it is cut off: those in the settings,
+ * the other nodes' Outriders, and the default gateways. It tries to connect, and counts even a refusal as an answer.
  */
 public final class Witnesses {
     static final int MOST = 24;

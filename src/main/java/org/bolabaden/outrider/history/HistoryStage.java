@@ -45,7 +45,7 @@ public final class HistoryStage implements Stage {
     private static final int MOST_UNWRITTEN = 5_000;
     private static final int BACKENDS_PER_INTERVAL = 500;
     private static final int MOST_INTERVALS = 15;
-    // While all is well and no event comes, a sample finds nothing new, so only every fourth turn takes one.
+    // While all is well and no event comes, a sample finds nothing new, so only every fourth sample is taken.
     private static final int RESTING_INTERVALS = 4;
     private static final String OPEN = "open.json";
 
@@ -177,8 +177,8 @@ public final class HistoryStage implements Stage {
     }
 
     /**
-     * Counts the turns without a sample as healthy time, so that a fault which the next sample finds is not dated back
-     * to them.
+     * Counts the time in which samples were skipped as healthy, so that a fault which the next sample finds is not
+     * dated back into it.
      */
     private void countSkippedTurns() {
         skippedUntil

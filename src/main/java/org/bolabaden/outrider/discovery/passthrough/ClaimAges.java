@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Remembers since when this node has each name. A name that returns within ten minutes keeps its age, and so its place among twins. */
+/**
+ * Remembers since when this node has had a router for each TLS server name. Older twins are preferred, so a name that
+ * returns within ten minutes keeps its age.
+ */
 final class ClaimAges {
     private static final Duration KEPT = Duration.ofMinutes(10);
 

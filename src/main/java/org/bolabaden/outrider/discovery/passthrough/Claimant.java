@@ -9,8 +9,8 @@ import org.bolabaden.outrider.registry.NodeName;
 /** Another node that has routers for a name. */
 record Claimant(NodeName node, PassFleet.Peer peer, NameClaim claim) {
     /**
-     * Orders claimants as Traefik would on one host. Among equals the oldest comes first, so that a new twin changes
-     * nothing.
+     * Orders the nodes that have routers for a server name as Traefik would order those routers on one host. Among
+     * equals the oldest comes first, so that a new twin changes nothing.
      */
     static final Comparator<Claimant> FIRST = Comparator.comparing(
                     (Claimant one) -> one.claim().kind())

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.discovery.passthrough;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * The permission for one node to pass a name through to another.
+ * The permission for one node to pass the TLS connections for a server name through to another node.
  *
  * @param node the other party: the owner in a lease that is asked for, the asking node in one that is granted
  * @param id the asking node's serial when it asked
@@ -18,7 +18,10 @@ record Lease(SniName name, NodeName node, long id, int depth) {
         return new Key(name, node, id);
     }
 
-    /** The key of the same lease in the other party's list. */
+    /**
+     * Returns the key under which the other node lists this lease. Each of the two nodes lists it under the other's
+     * name.
+     */
     Key keyAtOtherParty(NodeName self) {
         return new Key(name, self, id);
     }

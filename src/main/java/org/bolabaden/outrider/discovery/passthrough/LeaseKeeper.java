@@ -51,7 +51,10 @@ final class LeaseKeeper {
         return purging || !stored.leases().ending().isEmpty();
     }
 
-    /** Takes the mark of the router file that Traefik has loaded; empty if it has loaded none. Thread-safe. */
+    /**
+     * Records which version of the pass-through router file Traefik has loaded; empty if it has loaded none.
+     * Thread-safe.
+     */
     void seen(OptionalLong mark) {
         loaded = mark.orElse(UNSEEN);
         purging &= mark.isPresent();

@@ -96,7 +96,10 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
         return input.wanted().getOrDefault(lease.name(), List.of()).contains(lease.node());
     }
 
-    /** The grants that are not known to have ended. A report that is older than a grant says nothing of it. */
+    /**
+     * Returns the leases that this node has granted and must keep: the peer still asks for them, or its last report is
+     * older than the lease and so cannot show that it has ended.
+     */
     private List<Lease> held(Input input) {
         Map<Lease.Key, Lease> requests = requests(input);
         return granted.stream()
@@ -108,7 +111,7 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
                 .toList();
     }
 
-    /** Returns the leases that other nodes ask of this one, in the form of grants. */
+    /** Returns the leases that other nodes request from this node, each as this node would store it once granted. */
     private static Map<Lease.Key, Lease> requests(Input input) {
         Map<Lease.Key, Lease> requests = new LinkedHashMap<>();
         input.heard()
@@ -150,7 +153,10 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
         return List.copyOf(grants.values());
     }
 
-    /** The owners to which this node may have a router, for each name. */
+    /**
+     * Returns, for each server name, the owners that have granted this node a lease. It may pass connections only to
+     * these.
+     */
     Map<SniName, Set<NodeName>> usable(NodeName self, Map<NodeName, Leases> heard) {
         Map<NodeName, Set<Lease.Key>> grants = new HashMap<>();
         heard.forEach((node, theirs) ->

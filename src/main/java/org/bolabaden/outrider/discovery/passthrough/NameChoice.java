@@ -25,7 +25,10 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
                 .isPresent();
     }
 
-    /** The entry point at which this node may have a TCP router for the name. */
+    /**
+     * Returns the entry point for the TCP router that passes this server name through; empty if this node must not have
+     * such a router.
+     */
     Optional<PassEntryPoint> entryPoint() {
         return local.entryPoint(name.port()).filter(any -> whyNoRouter().isEmpty());
     }
@@ -69,7 +72,10 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
         return serving.isEmpty() ? shared().toList() : serving;
     }
 
-    /** Why this node passes the name to no owner, whatever is proven and granted. */
+    /**
+     * Returns why this node would not pass the name's connections to any owner, even with a tested connection and a
+     * lease.
+     */
     Optional<String> whyNotPassed() {
         return whyNoRouter().or(() -> entryPoint().flatMap(this::refusal));
     }

@@ -9,7 +9,8 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.traefik.PassedRouters;
 
 /**
- * Makes the pass-through routers for one name, from the proven ways and the granted leases. Pure.
+ * Makes the pass-through routers for one TLS server name. They lead only to an owner that has passed the connection
+ * test and granted a lease. Pure.
  *
  * @param granted the owners whose lease this node has
  */
@@ -34,8 +35,8 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
     }
 
     /**
-     * Returns the other node's claim that this node stands in for. A local container that seems down keeps the name
-     * until a twin can take it.
+     * Returns the other node on whose behalf this node writes a router for the server name. It is empty if a local
+     * container has the name, even one that seems down, until a twin can take the connections.
      */
     private Optional<Claimant> foreign() {
         return choice.own().isPresent()
@@ -69,8 +70,8 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
     }
 
     /**
-     * Returns the priority that the claim counts with. An HTTP router outranks all TCP routers, and a twin outranks
-     * this node's router that yields to it.
+     * Returns the priority below which the pass-through router must beat this node's TCP routers. It must beat all of
+     * them if it stands for an HTTP router, as in Traefik, or if a twin takes over from the local container.
      */
     private int rank(NameClaim claim) {
         return claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE || choice.own().isPresent()
@@ -92,8 +93,9 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
     }
 
     /**
-     * Returns the entry point at which a host with a client certificate needs the 421 router. A wildcard router keeps
-     * such a host from being passed through, and must not serve it without the certificate.
+     * Returns the entry point for the router that answers 421 for a host that demands a client certificate. That router
+     * is needed even if a wildcard router keeps the host from being passed through, because the wildcard must not serve
+     * it without the certificate.
      */
     private Optional<PassEntryPoint> forCertificate() {
         return choice.local()

@@ -108,8 +108,8 @@ public final class OwnNames {
         EntryPoint.Trust trust = at.settings().proxyProtocol();
         boolean trustsNone = !trust.insecure() && trust.trustedIps().isEmpty();
         if (trustsNone && at.port() != SniName.VISITORS) {
-            // Routers without entryPoints listen everywhere, and an entry point that is not set up for the nodes may be
-            // internal.
+            // The name is not shared at this entry point, which trusts no node and so may be internal. A router may be
+            // here only because routers without entryPoints listen everywhere.
             if (!claims.containsKey(new SniName(host, SniName.VISITORS))) {
                 policy.whyUntrusted(at.settings()).ifPresent(why -> keep(routers, why));
             }

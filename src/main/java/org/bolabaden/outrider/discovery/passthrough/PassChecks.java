@@ -12,11 +12,15 @@ import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.registry.Endpoint;
 
-/** Proves the ways to the owners, and checks this node's twins, on a thread of its own: both wait for machines that may be dead. */
+/**
+ * Tests the connections to the owners, and checks the local containers that have a twin. It has its own thread, because
+ * both may wait for dead machines.
+ */
 final class PassChecks {
     private static final Duration PACE = Duration.ofSeconds(1);
     private static final Duration IDLE = Duration.ofMinutes(1);
-    // A turn may be long, because each way and each container may take seconds.
+    // The worker counts as stuck if one round takes longer. Testing an entry point or a container may take seconds
+    // each.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(10);
 
     private final PortProofs proofs;

@@ -114,8 +114,9 @@ record PassEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Rout
     }
 
     /**
-     * The priority of a TCP router that stands in for one with that priority elsewhere. It is as low as this node's other routers allow, so
-     * that a container which starts here gets its name without Outrider.
+     * Returns the priority of the TCP router that passes connections to another node, whose own router has
+     * {@code priority}. It is as low as this node's other routers allow, so that a container which starts here gets its
+     * name without Outrider.
      */
     int standingIn(String host, int priority) {
         return tcp.stream()
@@ -125,7 +126,10 @@ record PassEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Rout
                 .reduce(1, Math::max);
     }
 
-    /** A priority below this node's own TCP routers for the host. It is never 0, which stands for the rule's length. */
+    /**
+     * A priority below this node's own TCP routers for the host. It is never 0, which Traefik replaces by the rule's
+     * length.
+     */
     int belowOwn(String host) {
         int below = tcpNaming(host).stream()
                 .mapToInt(router -> router.priority() - 1)

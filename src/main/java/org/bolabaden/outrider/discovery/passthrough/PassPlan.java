@@ -54,8 +54,8 @@ final class PassPlan {
     }
 
     /**
-     * Returns the ways to prove. They include the ways to twins of this node's containers, so that these are ready when
-     * a container stops.
+     * Returns the other nodes' entry points to test. Nodes with a twin of a local container are included, so that they
+     * can take over at once when it stops.
      */
     Map<PortProofs.Way, PortProofs.Question> questions() {
         Map<PortProofs.Way, PortProofs.Question> questions = new HashMap<>();

@@ -61,8 +61,8 @@ public final class PassThrough implements AutoCloseable {
     }
 
     /**
-     * Asks Traefik for the mark of its router file and for its UDP routers, when these are needed. Runs on the poller's
-     * thread.
+     * Asks Traefik which version of the pass-through router file it has loaded, and for its UDP routers, each only when
+     * needed. Runs on the poller's thread.
      */
     public void ask(TraefikApi api) {
         try {
@@ -145,7 +145,10 @@ public final class PassThrough implements AutoCloseable {
                 .toList();
     }
 
-    /** Whether that HTTP router is passed through, or else is among {@link #kept}. */
+    /**
+     * Returns true if pass-through accounts for that HTTP router: its connections are passed through, or {@link #kept}
+     * says why not.
+     */
     public boolean hasJudged(String httpRouter) {
         return local.filter(own -> own.hasJudged(httpRouter)).isPresent();
     }

@@ -18,7 +18,10 @@ import org.bolabaden.outrider.traefik.model.TraefikService;
 /** Says what keeps a router from being passed through, whichever of its names is asked for. Pure. */
 record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String> visitors) {
 
-    /** Why the TCP router, or a part of it, gives no claim at all. */
+    /**
+     * Returns the reasons why the TCP router, or a part of it, yields no server name that this node could announce to
+     * its peers.
+     */
     Stream<String> unclaimed(Router router) {
         if (!router.enabled()) {
             return Stream.of("Traefik found a mistake in it, and does not serve it");

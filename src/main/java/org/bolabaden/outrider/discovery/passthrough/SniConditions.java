@@ -38,7 +38,9 @@ final class SniConditions {
         return each.size() == 1 ? each.getFirst() : each.stream().collect(Collectors.joining(") || (", "(", ")"));
     }
 
-    /** Whether Traefik takes the condition, and it widens no rule to other names. */
+    /**
+     * Returns true if the condition is valid in a Traefik TCP rule, and cannot make the rule match other server names.
+     */
     static boolean canBe(String condition) {
         return condition.isEmpty()
                 || (PLAIN.matcher(condition).matches()

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.discovery.ways;
 import org.bolabaden.outrider.registry.Endpoint;
 
 /**
- * What was found out about the way from this node to one entry point of another node, by {@link HopRouters}.
+ * The result of test connections from this node to one entry point of another node, whose {@link HopRouters} take them.
  *
  * @param address where the connections went
  * @param door whether that address leads to the entry point for visitors
@@ -13,8 +13,8 @@ import org.bolabaden.outrider.registry.Endpoint;
 public record HopProof(Endpoint address, boolean door, boolean asNode, boolean carries) {
 
     /**
-     * Returns the proof that is assumed for a node of an earlier release, which cannot be asked. The hop by headers is
-     * then used as that release does.
+     * Returns the test result that is assumed for a node whose older release has no routers for connection tests.
+     * Requests then go to it without the PROXY protocol, as in that release.
      */
     static HopProof assumed(Endpoint address) {
         return new HopProof(address, true, true, false);

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What this node knows of its ways to the other nodes. Immutable.
+ * The other nodes' addresses, and the results ("proofs") of this node's test connections to them. Immutable.
  *
  * @param key the secret that this node's Traefik must send to its HAProxy; empty if there is none yet
  * @param resolved the addresses of the nodes that are given by name

@@ -20,7 +20,8 @@ import org.bolabaden.outrider.registry.NodeName;
 public final class LinkWatch implements AutoCloseable {
     private static final Duration USUALLY = Duration.ofSeconds(1);
     private static final Duration QUICKLY = Duration.ofMillis(500);
-    // A turn that comes this much too early still connects, so that the connection is not put off by a whole turn.
+    // A test connection may start this much before it is due. Otherwise a slightly early call would put it off until
+    // the next call.
     private static final Duration LEEWAY = Duration.ofMillis(50);
     // In a larger fleet the connections are further apart, so that a node makes no more than this many in a second.
     private static final int NODES_A_SECOND = 10;

@@ -23,7 +23,10 @@ public record Links(Set<NodeName> unreached, Map<NodeName, NodeName> detours) {
         detours = Collections.unmodifiableMap(new TreeMap<>(detours));
     }
 
-    /** Whether the node passes requests straight to that one. Only then may others use it as a way, so a detour has one node. */
+    /**
+     * Returns true if the reporting node has a direct link to {@code node}. Only then may others take a detour through
+     * it, so no detour has more than one node in between.
+     */
     public boolean reachesDirectly(NodeName node) {
         return !unreached.contains(node) && !detours.containsKey(node);
     }

@@ -18,10 +18,11 @@ import org.bolabaden.outrider.registry.HopNames;
 public final class ListenerProofs {
     private static final int NO_CONTENT = 204;
     private static final int NAMES_TRIED = 3;
-    // HAProxy may be silent this long before its ways count as lost. A restart takes less, and should not change
-    // Traefik's file twice.
+    // HAProxy may be silent this long before this node stops forwarding through it. A restart takes less, and should
+    // not change Traefik's file twice.
     private static final Duration SILENCE = Duration.ofSeconds(3);
-    // Turns come once a second, and may come a little early.
+    // Just under a second, so that HAProxy is pinged in each of the worker's one-second rounds, even if one starts
+    // early.
     private static final Duration BETWEEN_PINGS = Duration.ofMillis(900);
     private static final Duration BETWEEN_TRAEFIK_LOOKS = Duration.ofMinutes(5);
     private static final Duration QUICKLY = Duration.ofMillis(200);

@@ -15,7 +15,10 @@ import org.bolabaden.outrider.traefik.HopRouters;
 final class OwnTraefik {
     private OwnTraefik() {}
 
-    /** Returns HTTP if HAProxy answered, NONE if no Traefik did, and else CLOSED. Blocks. */
+    /**
+     * Sends a test connection through Traefik to HAProxy. Returns HTTP if HAProxy answered, NONE if Traefik answered at
+     * no address, and else CLOSED. Blocks.
+     */
     static Knock.Reply greetListener(List<Endpoint> edges) {
         Knock.Reply found = Knock.Reply.NONE;
         Iterator<Endpoint> places = Stream.concat(

@@ -8,8 +8,8 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.traefik.HopRouters;
 
 /**
- * Tries the ways to the other nodes' entry points, each when its {@link ProofSchedule} says so. It blocks, and is not
- * thread-safe.
+ * Makes test connections to the other nodes' entry points, each when its {@link ProofSchedule} says so. It blocks, and
+ * is not thread-safe.
  */
 public final class OwnerProofs {
     private static final String OTHER_SOURCE = "192.0.2.78";
@@ -17,7 +17,7 @@ public final class OwnerProofs {
     private final Map<NodeDoor, Watched> watched = new TreeMap<>();
 
     /**
-     * The inputs of a proof. When they change, the way is tried at once.
+     * The inputs of the connection test for one entry point. When they change, the test is repeated at once.
      *
      * @param address where the entry point is
      * @param settings a text that changes with the entry point's reported settings; empty if the node has no routers
@@ -72,8 +72,9 @@ public final class OwnerProofs {
     }
 
     /**
-     * Probes the {@link HopRouters} at that address. A closed connection counts as yes only between two answered ones,
-     * since a port that Docker publishes closes every connection while its container is away.
+     * Tests the entry point at that address. Its {@link HopRouters} confirm a property by closing the connection. That
+     * counts only if Traefik answers before and after, since a port that Docker publishes closes every connection while
+     * its container is stopped.
      */
     static Optional<HopProof> attempt(Endpoint address, boolean wantsProxy) {
         if (!answers(address)) {

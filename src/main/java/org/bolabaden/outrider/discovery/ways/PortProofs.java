@@ -22,19 +22,18 @@ public final class PortProofs {
     private final Map<Way, Tried> tried = new HashMap<>();
 
     /**
-     * The way to one entry point.
+     * An entry point of another node that is tested.
      *
-     * @param port the number by which its node's routers for proofs know it
+     * @param port the port number that identifies the entry point in that node's test routers
      */
     public record Way(Endpoint address, int port) {}
 
     /**
-     * The inputs of a way's proof.
+     * The inputs of the connection test for one entry point.
      *
-     * @param settings a text that changes with the node's reported settings; when it changes, the way is proven anew at
-     *     once
-     * @param quiet whether the node's Traefik logs nothing for a proof
-     * @param watched whether another node could take over, so that this node's silence has to be noticed soon
+     * @param settings a text that changes with the tested node's reported settings; a change repeats the test at once
+     * @param quiet whether that node's Traefik logs nothing for a test
+     * @param watched whether a twin could take over, so that the tested node's silence has to be noticed soon
      */
     public record Question(String settings, boolean quiet, boolean watched) {}
 
@@ -88,7 +87,7 @@ public final class PortProofs {
             return new Tried(last.settings(), last.schedule(), last.silent(), last.proofDue(), last.proofDue());
         }
         boolean answers = answers(way) || (!last.silent() && answers(way));
-        // A Traefik that answers again may have other settings, so its way is proven anew.
+        // A Traefik that answers again after a silence may have other settings, so the full test is repeated.
         boolean again = proves || (answers && last.silent());
         ProofSchedule schedule =
                 again ? last.schedule().after(answers ? attempt(way) : Optional.empty(), true) : last.schedule();
@@ -99,8 +98,8 @@ public final class PortProofs {
     }
 
     /**
-     * Probes a way. A closed connection counts as yes only between two answered ones, since a port that Docker
-     * publishes closes every connection while Traefik is away.
+     * Tests an entry point, whose test router confirms by closing the connection. That counts only if Traefik answers
+     * before and after, since a port that Docker publishes closes every connection while Traefik is stopped.
      */
     private static Optional<HopProof> attempt(Way way) {
         Endpoint address = way.address();

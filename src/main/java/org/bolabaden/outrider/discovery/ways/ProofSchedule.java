@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Decides which proof of a way to another node counts, and when the way is tried next. Pure.
+ * Decides which result ("proof") of the test connections to another node is used, and when the next test is due. Pure.
  *
  * <p>A better result counts at once. A worse one has to repeat itself, since a Traefik that starts has none of
  * Outrider's routers for a moment. A node that does not answer changes nothing: its containers are judged by their
@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param misses how many tries in a row had no answer or an incomplete proof
  */
 record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
-    // With Outrider's routers in place, a worse result is clear. Without them Traefik may only be late: it loads a file
-    // up to 2 s after the last one.
+    // How many worse test results in a row replace a better one. Few are enough if Outrider's test routers responded.
+    // If they did not, Traefik may only be late: it loads a file up to 2 s after the last one.
     private static final int CLEAR_DOUBTS = 2;
     private static final int UNCLEAR_DOUBTS = 10;
     private static final int QUICK_TRIES = 12;
