@@ -29,8 +29,8 @@ final class AskedService {
     }
 
     /**
-     * Without a path, the text may be a misspelt service name, which a catch-all router would match too. The message
-     * covers both cases.
+     * Returns the 404 error for a request that goes to a router without a service of Outrider's. A text without a path
+     * may also be a misspelt service name that a catch-all matched, so the message then covers both cases.
      */
     private static NotFoundException notServed(String asked, RequestTaker.OtherRouter router, Stages stages) {
         return new NotFoundException(

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 class Callers {
     private static final Path CONTAINER_USERS = Path.of("/etc/subuid");
     private static final Path SELF = Path.of("/proc/self");
-    // The reason if the connection has closed and its owner can no longer be found. A proxy disconnects when its client
-    // does.
+    // A request counts as forwarded, with this reason, if its connection closed before its user was found. A proxy
+    // disconnects when its client does.
     private static final String GONE = "who sent it has hung up";
 
     private final Stages stages;

@@ -5,8 +5,8 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.ext.Provider;
 
 /**
- * Makes room for unsent responses on the worker that is about to produce one. So the limit is exceeded by at most one
- * response for each worker.
+ * Closes stalled connections before each response is produced, if unsent responses take too much memory. It runs on the
+ * worker thread, so the limit is exceeded by at most one response for each worker.
  */
 @Provider
 public class RoomForAnswers implements ContainerRequestFilter {

@@ -21,7 +21,8 @@ import org.bolabaden.outrider.registry.NodeSettings;
 final class CertificateKeeper implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final Duration UNTIL_FILES_REST = Duration.ofMillis(500);
-    // A turn may be long: fetching each of a thousand certificates from a peer may take three seconds.
+    // The thread counts as stuck if one round takes longer. A round may fetch a thousand certificates from a peer, at
+    // up to three seconds each.
     private static final Duration LONGEST_TURN = Duration.ofHours(1);
 
     private final Surroundings context;

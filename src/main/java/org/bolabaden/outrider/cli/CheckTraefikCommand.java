@@ -65,7 +65,7 @@ final class CheckTraefikCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        // As for the sidecar's own socket: a JVM would warn of the memory that Netty takes for speed.
+        // Without this property, a JVM prints a warning when Netty uses sun.misc.Unsafe. SidecarClient sets it too.
         System.setProperty("io.netty.noUnsafe", "true");
         TraefikNeeds needs = new TraefikSurvey(new DockerInspection(new DockerApi(docker)))
                 .needs(Optional.ofNullable(container), fleet(), spare);
@@ -86,7 +86,10 @@ final class CheckTraefikCommand extends BaseCommand {
         return needs.areMet() ? FINE : UNHEALTHY;
     }
 
-    /** The addresses are sorted, so that every node prints the same line. */
+    /**
+     * Returns the nodes' addresses that Traefik must trust. They are sorted, so that every node prints the same
+     * setting.
+     */
     private FleetAddresses fleet() throws ConfigurationException, IOException {
         List<String> all = nodes.isEmpty() ? registered() : nodes;
         for (String address : all) {

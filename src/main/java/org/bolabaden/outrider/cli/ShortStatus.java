@@ -66,7 +66,7 @@ record ShortStatus(StatusJson.Status status, List<Service> services) {
         }
     }
 
-    /** Returns the services that a cause of trouble names, even if their checks pass. */
+    /** Returns the services that a reported fault mentions, even if their checks pass. */
     private Set<String> blamed() {
         return status.overview().map(OverviewJson::causes).orElse(List.of()).stream()
                 .filter(cause -> cause.condition().isBad())

@@ -32,7 +32,8 @@ public final class DistributionStage implements Stage {
     static final Duration LONGEST_FETCH = Duration.ofSeconds(20);
 
     private static final Duration SLICE = Duration.ofSeconds(5);
-    // A turn may be very long: each git command has a deadline of up to ten minutes, and a fetch runs up to twenty.
+    // The thread counts as stuck if one round takes longer. A fetch runs up to twenty git commands of up to ten minutes
+    // each.
     private static final Duration LONGEST_TURN = Duration.ofHours(4);
 
     private final ConfigurationDirectory files;

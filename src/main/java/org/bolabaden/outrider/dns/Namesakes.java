@@ -24,8 +24,8 @@ import org.bolabaden.outrider.dns.SetPlan.Standing;
  */
 public final class Namesakes {
     private static final int ADDRESSES_REMEMBERED = 16;
-    // A machine that has taken the mark back is tested again after this many waits, so that its record is deleted once
-    // it is switched off.
+    // A second machine with this node's name that proved to be running is tested again after this many waiting periods,
+    // so that its DNS record is deleted once it is switched off.
     private static final int WAITS_BETWEEN_QUESTIONS = 5;
 
     private final SequencedSet<InetAddress> ours = new LinkedHashSet<>();
@@ -87,8 +87,8 @@ public final class Namesakes {
     }
 
     /**
-     * A namesake's record is tested only while this node's own record is correct and some record stays, so that the
-     * name never ends up empty.
+     * Returns true if a DNS record with this node's name but another address may be tested, and so perhaps deleted.
+     * This node's own record must be correct and some record must stay, so that the name never ends up empty.
      */
     private static boolean mayAsk(SetPlan plan, List<ZoneRecord> certain, DesiredRecords wanted) {
         return plan.standing().isRight()
@@ -102,8 +102,8 @@ public final class Namesakes {
     }
 
     /**
-     * Plans the next step for the namesakes' records of a set. One that needs a change comes first, then one whose
-     * machine has answered.
+     * Plans the next step for the DNS records that have this node's name but another address. A record that needs a
+     * change comes first, then a record whose machine has proved to be running.
      */
     private SetPlan asking(SetPlan plan, List<ZoneRecord> observed, Instant now, Duration wait) {
         List<SetPlan> steps = observed.stream()

@@ -86,8 +86,8 @@ public final class BindCheck implements OutputCheck {
             } catch (NoSuchFileException first) {
                 // The file does not exist yet, so all its binds are new.
             } catch (IOException unreadable) {
-                // More addresses are then tried than necessary, which is harmless: HAProxy's own sockets do not block
-                // the trial.
+                // All binds of an unreadable file count as new and are tested. That is harmless: HAProxy's own sockets
+                // do not block a test bind.
             }
         }
         return known;

@@ -10,7 +10,8 @@ import org.bolabaden.outrider.render.PreviousOutput;
 import org.bolabaden.outrider.render.TemplateModel;
 
 /**
- * Combines the checks of HAProxy's files, and completes the template model with what these files take over.
+ * Combines the checks of HAProxy's files, and completes the template model with the user's earlier settings and this
+ * machine's usable ports.
  *
  * @param judges the checks, in order. The first that finds a problem ends the run, since an invalid file is not worth a
  *     trial bind.

@@ -27,8 +27,8 @@ public final class HaproxyReload implements Reload {
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(30);
     // The wait for a new worker after a failed command, which may still have reloaded. HAProxy retries a bind for 2 s.
     private static final Duration AFTER_COMPLAINT = Duration.ofMillis(2_500);
-    // The shorter wait after a command that started no worker last time; else it would hold up all outputs for the
-    // whole limit each time.
+    // The shorter wait for a new worker if the reload command started none last time. The full wait would delay all
+    // rendered files at each attempt.
     private static final Duration AFTER_NO_WORKER = Duration.ofSeconds(5);
     // HAProxy is asked several times, because the old worker may still answer a connection that was already waiting.
     private static final int LOOKS = 5;

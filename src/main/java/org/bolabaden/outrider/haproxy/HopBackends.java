@@ -18,8 +18,9 @@ import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * The plan for the pools of the PROXY hop. Each has a server for every other node, named after that node, so that
- * containers come and go without a reload, and no server is added or deleted at run time. Pure.
+ * Plans the HAProxy backends that balance a service's requests over other nodes by the PROXY protocol. Each has a
+ * server for every other node, named after that node, so that containers come and go without a reload, and no server is
+ * added or deleted at run time. Pure.
  */
 final class HopBackends {
     private HopBackends() {}

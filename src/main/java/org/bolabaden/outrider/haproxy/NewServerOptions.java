@@ -119,7 +119,10 @@ record NewServerOptions(
         return backend.upstreamTls().serverName().orElse(backend.id().endpoint().host());
     }
 
-    /** Finds an option that the new server must not copy, or that a single neighbour cannot show to be shared. */
+    /**
+     * Finds an option that the new server cannot safely copy from the backend's other servers. Some options always
+     * belong to one server; others may, which cannot be told if the backend has only one.
+     */
     private static Optional<String> notItsOwn(ServerOptions pattern, int neighbours) {
         return pattern.arguments().entrySet().stream()
                 .filter(option -> {

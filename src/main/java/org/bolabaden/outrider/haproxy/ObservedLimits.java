@@ -4,7 +4,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What a reading of HAProxy does not show, and is known only from time, refusals or our earlier commands.
+ * The facts that limit which commands may be sent to HAProxy, and that its state does not show. Outrider knows them
+ * from elapsed time, refused commands and its own earlier commands.
  *
  * @param fixedWeights the backends with a static algorithm, whose servers take their whole weight or none
  * @param mayForceUp the servers whose check we may overrule now

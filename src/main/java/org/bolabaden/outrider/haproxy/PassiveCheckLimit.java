@@ -21,7 +21,10 @@ final class PassiveCheckLimit {
 
     private record History(long admittedAt, long seenAt, long pause) {}
 
-    /** The sign in two readings of a backend's counters, if there is one and it calls for a check. */
+    /**
+     * Compares two readings of a backend's counters in HAProxy, and returns the sign of trouble if it should trigger a
+     * health check now.
+     */
     Optional<PassiveCheckSignal> worthACheck(BackendId backend, ServerCounters before, ServerCounters after, long now) {
         if (before.inRotation() && !after.inRotation()) {
             // The backend really failed, so its earlier signs must not delay the check at its next fault.
@@ -31,7 +34,10 @@ final class PassiveCheckLimit {
         return PassiveCheckSignal.between(before, after).filter(signal -> admits(backend, now));
     }
 
-    /** Whether a sign of that backend, seen now, calls for a check. */
+    /**
+     * Records a sign of trouble in the backend's counters. Returns true if enough time has passed for it to trigger
+     * another health check.
+     */
     boolean admits(BackendId backend, long now) {
         History known = histories.get(backend);
         if (known == null || now - known.seenAt > FORGOTTEN) {

@@ -49,7 +49,10 @@ final class RemovedServers {
         surplus.forEach(server -> draining.computeIfAbsent(server, any -> new Draining(now)));
     }
 
-    /** Takes a whole reading, in which the sessions were counted after the states were read. */
+    /**
+     * Updates which removed servers have finished draining. The reading of HAProxy must be a full one, in which the
+     * sessions were counted after the states were read.
+     */
     void read(ActualState actual, long now) {
         draining.forEach((server, drain) -> {
             if (actual.server(server)

@@ -40,7 +40,8 @@ public final class RuntimeApplier implements Stage {
     private static final long REPLAY = 50 * MILLI;
     private static final int REPLAYS = 2;
     private static final long NO_WORKER = 0;
-    // A turn can have some dozens of exchanges with HAProxy, each with a deadline of a second.
+    // The thread counts as stuck if one round takes longer. A round can have dozens of exchanges with HAProxy, each of
+    // up to a second.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
     private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);
 

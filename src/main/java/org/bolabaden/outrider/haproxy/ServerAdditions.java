@@ -105,7 +105,8 @@ final class ServerAdditions {
     }
 
     /**
-     * Leaves a server with a cookie to the reload on HAProxy 2, which would refuse it just before our file brings it.
+     * Keeps a server with a cookie from being added at run time on HAProxy 2, which would refuse it. The reload with
+     * the rendered file adds it instead.
      */
     private static ServerReach unlessByReload(ServerReach reach, WorkerInfo worker) {
         return reach.options().has("cookie") && worker.version().startsWith("2.")

@@ -1,6 +1,6 @@
 package org.bolabaden.outrider.haproxy;
 
-/** How a server that HAProxy lacks would be reached. */
+/** The connection options for a server that must be added to HAProxy, and whether they are certain. */
 sealed interface ServerReach {
     /** Returns the options that the server's line would have in haproxy.cfg, as far as they are known. */
     ServerOptions options();

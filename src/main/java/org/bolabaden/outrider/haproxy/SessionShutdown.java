@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * that the applier cannot reach or that end late. Stopping it changes nothing in HAProxy.
  */
 public final class SessionShutdown implements SinglePrimaryListener, Stage {
-    // A turn can take a second for each old worker that does not answer.
+    // The thread counts as stuck if one round takes longer. A round waits a second for each old HAProxy worker that
+    // does not answer.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
     private static final long LONGEST_REST = Duration.ofSeconds(30).toNanos();
     private static final Duration LAST_EXCHANGE = Duration.ofSeconds(3);

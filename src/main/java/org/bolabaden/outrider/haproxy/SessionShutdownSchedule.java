@@ -35,13 +35,15 @@ final class SessionShutdownSchedule {
 
     private static final long SHORTEST_GAP = Duration.ofMillis(5).toNanos();
     private static final long LONGEST_GAP = Duration.ofMillis(250).toNanos();
-    // The gap between looks is a quarter of the time since the switch or reload, and at least 5 ms.
+    // The pause between searches for stale sessions is a quarter of the time since the switch or reload, and at least 5
+    // ms.
     private static final int GROWTH = 4;
-    // A look costs HAProxy time that grows with its sessions. Looks may take a tenth of a worker's time after a switch
-    // or reload, else a hundredth.
+    // A search costs HAProxy more time the more sessions it has. Searches may take a tenth of a worker's time after a
+    // change of primary or a reload, and else a hundredth.
     private static final int LIVELY_SHARE = 10;
     private static final int SWEEP_SHARE = 100;
-    // The gap is bounded, because a silent worker also makes a look slow and must not delay the other workers' looks.
+    // The pause is bounded, because a silent HAProxy worker also makes a search slow, and must not delay the searches
+    // in the other workers.
     private static final long LONGEST_LIVELY_GAP = Duration.ofMillis(500).toNanos();
     private static final long LONGEST_SWEEP_GAP = Duration.ofSeconds(10).toNanos();
 

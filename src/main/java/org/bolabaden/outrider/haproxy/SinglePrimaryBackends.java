@@ -95,7 +95,7 @@ record SinglePrimaryBackends(Map<String, Pool> pools) {
         return pool != null && pool.governs(server.server()) && !pool.offered().contains(server.server());
     }
 
-    /** The servers that could have sessions before, and must be without now. */
+    /** Returns the servers that were allowed sessions in {@code before} and no longer are, such as a former primary. */
     Set<ServerRef> left(SinglePrimaryBackends before) {
         Set<ServerRef> left = new LinkedHashSet<>();
         before.pools.forEach((backend, pool) -> pool.offered().stream()

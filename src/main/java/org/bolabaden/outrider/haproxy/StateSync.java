@@ -285,7 +285,10 @@ final class StateSync {
         }
     }
 
-    /** Returns the session counts of the last full reading, for a backend that a frontend of the same name hides. */
+    /**
+     * Returns the backend's session counts from the last full reading. They are needed when a frontend has the same
+     * name, since HAProxy then does not report the backend by name.
+     */
     private Map<ServerRef, Integer> lastCounted(String backend) {
         Map<ServerRef, Integer> sessions = new HashMap<>();
         if (actual != null) {

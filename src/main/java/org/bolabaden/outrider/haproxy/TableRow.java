@@ -16,7 +16,8 @@ import org.bolabaden.outrider.observe.LastResult;
  * as far as it is read, and numbers are parsed in place.
  */
 final class TableRow {
-    // The statistics have two hundred columns, and are read several times a second. Only another HAProxy has others.
+    // Caches the parsed header line. The statistics have two hundred columns and are read several times a second, while
+    // the columns change only with HAProxy's version.
     private static final Map<Character, LastResult<Map<String, Integer>>> COLUMNS = new ConcurrentHashMap<>();
 
     private final String table;

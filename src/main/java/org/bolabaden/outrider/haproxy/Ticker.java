@@ -33,7 +33,10 @@ interface Ticker {
     /** Waits for the given nanoseconds, or less if the thread is woken. */
     void rest(long nanos);
 
-    /** The pause for work that repeats with that period, as {@link Cadence} has it. */
+    /**
+     * Returns the nanoseconds to wait before periodic work. The real clock shortens the period slightly, so that
+     * threads wake together: see {@link Cadence}.
+     */
     default long inStep(long period) {
         return period;
     }

@@ -25,9 +25,11 @@ import org.bolabaden.outrider.certificates.NameSet;
  * {@link #issued} or {@link #failed}.
  */
 final class OrderBook {
-    // A claim is limited to a few sets, because each node may be this many orders ahead of what its peers have heard.
+    // A node announces only a few certificate orders at a time, because it may place all of them before its peers have
+    // heard the results.
     private static final int MOST_CLAIMED = 5;
-    // The latest start of an order within a claim, so that it ends before the peers stop waiting.
+    // An order must start within this time after it was announced to the peers, so that it ends before they stop
+    // waiting.
     private static final Duration LATEST_BEGIN = OrderClaim.PATIENCE.minus(AcmeAuthority.LONGEST_ORDER);
     // Orders are paced, because Let's Encrypt allows an account 300 in three hours.
     private static final Duration PER_ORDER = Duration.ofSeconds(40);
@@ -112,7 +114,7 @@ final class OrderBook {
         return needed;
     }
 
-    /** Returns when it is this node's turn to order each set of names that it can prove. */
+    /** Returns when this node may order each needed certificate whose ACME challenge it can answer. */
     synchronized Map<WantedSet, OrderTurn> turns(Instant now) {
         OrderReport own = report();
         Map<WantedSet, OrderTurn> turns = new LinkedHashMap<>();
@@ -159,7 +161,10 @@ final class OrderBook {
         return forced.contains(names);
     }
 
-    /** Claims the sets whose turn has come, and returns whether there are any. */
+    /**
+     * Reserves a few of the certificates that this node may order now, so that its peers wait. Returns whether there
+     * are any.
+     */
     synchronized boolean claim(Instant now) {
         List<WantedSet> sets = ready(now).stream().limit(MOST_CLAIMED).toList();
         claim = Optional.of(new OrderClaim(now, false, sets)).filter(any -> !sets.isEmpty());

@@ -21,7 +21,8 @@ final class OrderQueue {
     private static final Duration STEP_IF_DUE = Duration.ofHours(1);
     private static final Duration FIRST_RETRY = Duration.ofSeconds(10);
     private static final Duration LAST_RETRY = Duration.ofMinutes(10);
-    // The step is short enough that twenty nodes have their turns before the certificate expires.
+    // The delay from one node in the queue to the next is short enough that twenty nodes can try before the certificate
+    // expires.
     private static final int STEPS = 20;
 
     private final NameSet names;
@@ -59,7 +60,10 @@ final class OrderQueue {
                 .orLater(OrderLimits.earliest(names, own, input.heldFor(names), true)));
     }
 
-    /** Returns true if a peer's claim takes precedence over this node's: it has begun, or has the better place. */
+    /**
+     * Returns true if a peer has announced an order for the same certificate and goes first: it has already begun, or
+     * is ahead in the queue.
+     */
     boolean mustYield() {
         return input.peers().stream()
                 .anyMatch(peer -> peer.claimOf(names, now)

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.registry.NodeSettings;
 final class OrderRounds {
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
     private static final Duration SECOND = Duration.ofSeconds(1);
-    // After this many failed tests, about a minute, a name that does not answer on every address is left to the
-    // authority to judge.
+    // After this many failed self-tests of HTTP-01, about a minute, the certificate is ordered even if some of the
+    // name's addresses do not answer.
     private static final int FAILURES_BEFORE_INSISTING = 2;
     // At the start, wait this many peer intervals for peers that seem down: nodes that start together take each other
     // for down at first.

@@ -124,8 +124,8 @@ public final class OrderStage implements Stage, CertificateOrderer {
     }
 
     /**
-     * One turn of the ordering thread. Only this thread replaces the desk, so that no order outlives the desk that it
-     * belongs to.
+     * Orders the certificates that are due, and returns the pause until the next round. Only this thread replaces the
+     * {@link OrderDesk} when the settings change, so that this never happens during an order.
      */
     private Duration order() throws InterruptedException {
         Configuration now = running.orElseThrow();

@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The demonstration from start to end. */
+/**
+ * Runs the demo: starts three nodes on this machine, shows which node answers each request, and stops them in the end.
+ */
 public final class Demo {
     private static final long ROUND_MS = 500;
 
@@ -27,11 +29,11 @@ public final class Demo {
     private final @Nullable DemoProxy proxy;
 
     /**
-     * A demonstration.
+     * Creates the demo without starting it.
      *
-     * @param directory where its files go; null: a temporary one, removed in the end
-     * @param seconds ends after so many; 0: at Ctrl-C
-     * @param proxy what the nodes run; null: Traefik if this machine has one, else HAProxy
+     * @param directory where its files go; null for a temporary directory that is removed in the end
+     * @param seconds how long it runs; 0 to run until Ctrl-C
+     * @param proxy the nodes' proxy; null for Traefik if this machine has it, else HAProxy
      */
     public Demo(PrintWriter out, @Nullable Path directory, int seconds, @Nullable DemoProxy proxy) {
         this.out = out;
@@ -40,7 +42,7 @@ public final class Demo {
         this.proxy = proxy;
     }
 
-    /** Runs it to its end; false when it cannot start, with the reason printed. */
+    /** Runs the demo until it ends. If it cannot start, prints the reason and returns false. */
     public boolean run() throws IOException, InterruptedException {
         Path directory = (wanted == null
                         ? Files.createTempDirectory("outrider-demo-")

@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A visitor: asks every node for every service, and remembers who answered. While the nodes start, nothing is told: it
- * would only be that nobody answers yet.
+ * The demo's visitor. It asks every node for every service, and reports which node answered. Failures are not reported
+ * while the nodes are still starting.
  */
 final class DemoClient {
     private static final int TIMEOUT_MS = 2_000;
     private static final int REQUESTS = 4;
-    // Twice a second: a minute at least. After that it is no start any more, and what fails is told.
+    // Failures are hidden for this many rounds while the nodes start. At two rounds a second, that is at least a
+    // minute.
     private static final int ROUNDS_OF_A_START = 120;
 
     private final List<DemoNode> nodes;
@@ -29,7 +30,7 @@ final class DemoClient {
         this.nodes = nodes;
     }
 
-    /** One round; the text when it went another way than the last one, else nothing. */
+    /** Asks every node for each host. Returns the table of answers if it has changed, and else empty text. */
     String round(List<String> hosts) {
         failed = false;
         List<String> lines = new ArrayList<>();

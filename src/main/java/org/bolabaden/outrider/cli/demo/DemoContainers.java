@@ -35,7 +35,7 @@ final class DemoContainers {
         return "container-" + container;
     }
 
-    /** Starts the containers that there are, and follows the files from then on. */
+    /** Starts a backend for each file of labels, and then watches for changes of these files. */
     void start() throws IOException {
         follow();
         Thread.ofVirtual().name("demo-containers").start(() -> {

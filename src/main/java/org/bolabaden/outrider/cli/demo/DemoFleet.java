@@ -11,7 +11,7 @@ sealed interface DemoFleet permits HaproxyFleet, TraefikFleet {
     /** Writes the files and starts the processes. */
     void start(DemoProcesses processes) throws IOException;
 
-    /** What runs, where to look and what to try. */
+    /** Returns the introduction for the user: what runs, where to look and what to try. */
     String explanation(DemoProcesses processes);
 
     /** The host names that a visitor asks for now. */

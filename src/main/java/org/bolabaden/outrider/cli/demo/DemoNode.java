@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 record DemoNode(int number, Path directory) {
     static final int EDGE_PORT = 8000;
     static final int API_PORT = 9180;
-    // Long enough to watch the failover.
+    // A killed backend stays down long enough for the user to watch the failover.
     private static final Duration BACKEND_BACK_AFTER = Duration.ofSeconds(8);
     private static final Duration DAEMON_BACK_AFTER = Duration.ofSeconds(3);
 
@@ -44,7 +44,7 @@ record DemoNode(int number, Path directory) {
         return address() + ":" + API_PORT;
     }
 
-    /** The lines of its watcher.yaml that do not depend on the proxy. */
+    /** The lines of this node's watcher.yaml that do not depend on the proxy. */
     String watcher() {
         return """
                 node: %s

@@ -33,12 +33,12 @@ final class DemoProcesses implements AutoCloseable {
         this.say = say;
     }
 
-    /** Tells the user. */
+    /** Prints a message for the user of the demo. */
     void say(String text) {
         say.accept(text);
     }
 
-    /** Starts nothing once the demo is stopping. */
+    /** Starts the job's process and keeps it alive. Does nothing once the demo is stopping. */
     synchronized void start(Job job) throws IOException {
         if (stopping) {
             return;

@@ -20,7 +20,7 @@ public enum DemoProxy {
         this.missing = missing;
     }
 
-    /** What to say if it is not found. */
+    /** Returns the message for the user if this proxy is not installed. */
     String missing() {
         return missing;
     }

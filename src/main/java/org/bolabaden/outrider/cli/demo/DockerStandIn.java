@@ -40,7 +40,7 @@ final class DockerStandIn {
         return "tcp://" + address + ":" + server.getAddress().getPort();
     }
 
-    /** Lists these from now on, and tells Traefik if that is a change. */
+    /** Sets the containers that are reported as running, and sends Traefik an event if they have changed. */
     void list(List<Container> running) {
         if (!running.equals(containers)) {
             containers = List.copyOf(running);

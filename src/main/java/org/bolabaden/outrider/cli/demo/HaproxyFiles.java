@@ -39,7 +39,8 @@ final class HaproxyFiles {
                 .forEach(node -> yaml.append("      - {host: %s, port: %d}%n".formatted(node.name(), service.port())));
     }
 
-    // No server line anywhere: the sidecar adds the servers, with the state that their checks earn.
+    // This haproxy.cfg has no server lines: the sidecar adds the servers at run time, in the state that their checks
+    // give them.
     private static String haproxy(DemoNode node, Path socket) {
         return """
                 global

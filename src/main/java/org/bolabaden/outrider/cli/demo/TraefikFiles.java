@@ -41,7 +41,7 @@ final class TraefikFiles {
                 """.formatted(node.address(), TRAEFIK_API_PORT, DemoNode.EDGE_PORT));
     }
 
-    /** Returns the file with the static configuration. */
+    /** Writes the static configuration of the node's Traefik, and returns the file's path. */
     static Path writeTraefik(DemoNode node, String docker) throws IOException {
         Path dynamic = Files.createDirectories(node.directory().resolve("dynamic"));
         return Files.writeString(node.directory().resolve("traefik.yaml"), """

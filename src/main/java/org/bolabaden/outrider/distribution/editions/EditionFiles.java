@@ -16,7 +16,10 @@ import org.bolabaden.outrider.registry.load.LoadedRegistry;
  * @param contents the bytes of each file, by its path from the first file's directory
  */
 record EditionFiles(Edition edition, List<Edition> ancestors, String source, SortedMap<String, byte[]> contents) {
-    /** A node that has missed more edits than this keeps its files as conflict copies. */
+    /**
+     * How many earlier versions of the registry an edition lists. A node that has missed more edits cannot find its
+     * version there, and keeps its files as conflict copies.
+     */
     static final int MOST_ANCESTORS = 1_000;
 
     EditionFiles {

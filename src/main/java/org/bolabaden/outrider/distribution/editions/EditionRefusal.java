@@ -100,7 +100,10 @@ record EditionRefusal(ConfigurationDirectory files, NodeSettings settings, Path 
                 .anyMatch(directory -> !base().startsWith(directory) && file.startsWith(directory));
     }
 
-    /** An edition passes only if each of its files is read as a part of the registry. */
+    /**
+     * Loads a peer's registry in a scratch directory, and returns why it is refused: it has mistakes, or a file that
+     * the registry does not include.
+     */
     private Optional<String> loadFault(EditionFiles offered) throws IOException {
         DirectoryListing.delete(scratch);
         try {

@@ -97,7 +97,7 @@ public final class EditionStage implements Stage {
         return replica.text();
     }
 
-    /** Why this node does not have the greatest edition, or cannot offer its own. */
+    /** Returns why this node lacks the fleet's newest edition of the registry, or cannot offer its own to its peers. */
     public Optional<String> fault() {
         return fault;
     }
@@ -137,7 +137,10 @@ public final class EditionStage implements Stage {
         }
     }
 
-    /** Tries the greatest edition first, at each peer that has it, and then the lesser ones. */
+    /**
+     * Fetches a newer registry from a peer. It tries each peer with the newest edition first, and then the older
+     * editions that still beat this node's.
+     */
     private void catchUp() throws IOException, InterruptedException {
         List<Map.Entry<NodeName, Edition>> greater = peers.editions().entrySet().stream()
                 .filter(offer ->

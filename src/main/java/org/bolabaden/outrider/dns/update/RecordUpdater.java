@@ -33,12 +33,13 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     private static final Duration UNTIL_OTHERS_DECIDE = Duration.ofSeconds(2);
     private static final Duration UNTIL_CERTIFICATES_ARE_KNOWN = Duration.ofMillis(100);
     private static final Duration AFTER_A_BUG = Duration.ofMinutes(1);
-    // A turn may be long: each call has ten seconds, and a pass has up to ten readings of several calls each.
+    // The thread counts as stuck if one round takes longer. A round reads the zone up to ten times, each time with
+    // several calls of up to ten seconds.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(15);
     // Echo services belong to other people, so they are asked only every fifth interval, or sooner while they disagree.
     private static final int INTERVALS_AN_ADDRESS_HOLDS = 5;
-    // The least pause assumed for another node: with a short interval, its pass over the zone takes longer than its
-    // pause.
+    // Another node is assumed to need at least this long between readings of the zone. With a short interval, the
+    // reading itself takes longer than the pause.
     private static final Duration LEAST_REST_OF_OTHERS = Duration.ofSeconds(3);
     private static final double SPREAD = 0.1;
 
@@ -51,8 +52,8 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     private Map<RecordType, DesiredRecord> addresses = Map.of();
     private long addressesUntil = System.nanoTime();
     private int failures;
-    // When the next pass is due, and the facts that the last one used. While those are empty, no change of facts brings
-    // the pass forward.
+    // When the zone is updated next, and the input of the last update. A changed input brings the update forward,
+    // unless "known" is empty.
     private long nextPass = System.nanoTime();
     private Optional<RecordInput> known = Optional.empty();
 

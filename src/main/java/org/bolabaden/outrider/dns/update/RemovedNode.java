@@ -39,7 +39,7 @@ public record RemovedNode(String name, Consumer<Change> made) implements ZoneUpd
                         .toList();
     }
 
-    /** This node's own records are left to its sidecar. */
+    /** Plans only the changes to the removed node's DNS records. This node's own records are left to its sidecar. */
     private static List<SetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed) {
         return ZonePlanner.plan(wanted, observed).stream()
                 .map(plan -> new SetPlan(
@@ -54,7 +54,7 @@ public record RemovedNode(String name, Consumer<Change> made) implements ZoneUpd
 
     @Override
     public void read(List<DnsStatus.OfSet> sets) {
-        // Only the changes are of interest.
+        // Readings of the zone are not reported, only changes to it.
     }
 
     @Override
