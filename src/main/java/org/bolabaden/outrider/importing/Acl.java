@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A condition of a haproxy.cfg. Negations stand at the tests alone, and {@link #all} and {@link #any} keep it flat. Pure. */
+/**
+ * A condition of a haproxy.cfg. Only single tests are negated, never groups, and {@link #all} and {@link #any} avoid
+ * needless nesting. Pure.
+ */
 sealed interface Acl {
     /**
      * Simplifies the condition for a sample request. The result is true, false, or the tests that remain: those of the
@@ -132,8 +135,8 @@ sealed interface Acl {
         }
 
         /**
-         * Returns true if this test may match a name for which the sample's star stands. Whole names, ends and domains
-         * with a dot have samples of their own.
+         * Returns true if this test may match some of the names that a wildcard host such as {@code *.example.org}
+         * stands for. Tests of a whole name, a suffix or a domain with a dot are covered by sample hosts of their own.
          */
         private boolean mayHoldAtTheStar(String host) {
             int dot = value.indexOf('.');
@@ -168,8 +171,8 @@ sealed interface Acl {
     }
 
     /**
-     * The test that the connection begins with a TLS ClientHello which HAProxy passes on. A connection with a server
-     * name does.
+     * The test that the connection begins with a TLS ClientHello which HAProxy passes on. It holds for a passed-through
+     * connection that has a server name.
      */
     record Hello() implements Acl {
         @Override

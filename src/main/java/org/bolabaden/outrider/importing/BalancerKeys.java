@@ -110,8 +110,8 @@ final class BalancerKeys {
             UnreadKeys own = new UnreadKeys(server);
             String url = own.take(draft.isTcp() ? "address" : "url").text();
             KeyTree weight = own.take("weight");
-            // With preservePath, the URL's path keeps visitors from the server's other paths, so losing it closes the
-            // service.
+            // With preservePath, the URL's path keeps visitors from the server's other paths. services.yaml cannot
+            // express that, so the imported service refuses all clients.
             own.dropped("preservePath tls").forEach(key -> draft.close(key + " of a server"));
             own.rest().forEach(key -> draft.close("the key " + key + " of a server"));
             boolean reached = setUp.reaches(service, url);

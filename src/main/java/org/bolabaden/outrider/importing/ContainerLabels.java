@@ -129,7 +129,7 @@ final class ContainerLabels {
 
     /**
      * Returns the name of the container's default service, which running replicas share. A container from a Compose
-     * file gets a hash, since its place does not tell two projects apart.
+     * file gets a hash, so that containers of the same name in two projects stay apart.
      */
     private String defaultService() {
         return container.place().matches("[\\w.-]+")

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes services of an entrance of haproxy.cfg. Pure.
+ * Converts the rules at one port of a haproxy.cfg, or at a pair of HTTP and HTTPS ports, into services. Pure.
  *
  * <p>HAProxy takes the first rule that holds, and services.yaml the closest host and the longest path. So no rule is
  * translated by itself. Sample requests for every host and path that a rule names are walked through all rules, from
- * the widest place to the closest. A place (a host and a path) becomes a service if the fate of its requests differs
- * from that of the service which would get its requests otherwise.
+ * the widest place to the closest. A place (a host and a path) becomes a service if HAProxy treats its requests
+ * differently from those of the service that would otherwise get them.
  */
 final class EntranceServices {
     /** The work grows with hosts, paths and rules, and is limited to what takes a few seconds. */
@@ -83,8 +83,8 @@ final class EntranceServices {
     }
 
     /**
-     * Returns the drafts. Places whose requests are treated alike become one service, if their hosts have the same
-     * paths.
+     * Returns the services for services.yaml. Hosts are merged into one service if they have the same paths and HAProxy
+     * treats their requests alike.
      */
     private Stream<Finding> drafts() {
         Collection<List<PlacedService>> ofHosts = grouped(

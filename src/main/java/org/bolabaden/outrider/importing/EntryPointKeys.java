@@ -6,15 +6,18 @@ import org.bolabaden.outrider.traefik.model.KeyTree;
 
 /** Accounts for the keys of the entry point at which a router takes its requests. */
 final class EntryPointKeys {
-    // These keys are handled elsewhere: the middlewares by the chain resolver, the TLS defaults with the router's TLS,
-    // and address and redirection by the entrance.
+    // Other classes handle these keys: ChainResolver the middlewares, RouterReader the TLS defaults, and
+    // TraefikEntrance the address and the redirection.
     private static final String ELSEWHERE = "name address asDefault http.middlewares http.tls http.redirections";
     private static final String HARMLESS = "reusePort allowACMEByPass transport http2 http3 udp observability"
             + " http.encodeQuerySemicolons http.sanitizePath http.maxHeaderBytes";
 
     private EntryPointKeys() {}
 
-    /** Notes or closes the draft for the entry point's keys. Call this after the draft has got its middlewares. */
+    /**
+     * Adds a comment to the imported service for each entry point setting that it loses. If the setting may have kept
+     * visitors out, the service refuses all clients. Call this after the middlewares have been converted.
+     */
     static void say(EntryPoint entryPoint, ServiceDraft draft) {
         String of = " of the entry point " + entryPoint.name();
         UnreadKeys keys = new UnreadKeys(entryPoint.definition());

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.importing.ProxySection.Line;
 
 /**
  * Converts the health check of a backend of haproxy.cfg. A check may choose which server gets the traffic, as that for
- * a primary does, so a check that is not understood closes the service. Pure.
+ * a primary does, so a check that is not understood makes the imported service refuse all clients. Pure.
  */
 record HaproxyCheckKeys(ServiceDraft draft) {
     private static final String OPTION =

@@ -82,7 +82,10 @@ final class HaproxyFile {
         return section.isFrontend() || section.isBackend() || section.kind().equals("defaults");
     }
 
-    /** A line outside the proxies may act on any of them, and so may {@code .if}, which can hide whole sections. */
+    /**
+     * Returns the section's unknown lines that may affect every service: those of sections such as {@code global}, and
+     * directives such as {@code .if}, which can hide whole sections.
+     */
     private static Stream<Line> unknownForAll(ProxySection section) {
         return isProxy(section)
                 ? section.lines().stream().filter(line -> line.word(0).startsWith("."))

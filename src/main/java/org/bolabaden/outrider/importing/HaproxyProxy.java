@@ -8,7 +8,7 @@ import org.bolabaden.outrider.importing.ProxySection.Line;
 
 /**
  * A frontend, backend or listen section with each line accounted for: a line is harmless, a rule, a bind or a setting,
- * or else it closes the service.
+ * or else the imported service refuses all clients.
  *
  * @param asFrontend the keys and notes for every request that comes in by this section
  * @param asBackend the keys and notes for every request that its servers get

@@ -27,7 +27,10 @@ record HeaderKeys(String name, UnreadKeys keys, ServiceDraft draft) {
                     + " accessControlAllowOriginList accessControlAllowOriginListRegex accessControlMaxAge accessControlAllowCredentials"
                     + " addVaryHeader featurePolicy publicKey isDevelopment";
 
-    /** Converts the middleware, and always returns true. The keys that it leaves unread close the service. */
+    /**
+     * Converts the middleware, and always returns true. If a key is left unread, the imported service refuses all
+     * clients.
+     */
     boolean say() {
         // These keys only say how the middleware recognises HTTPS, to which every service redirects.
         keys.harmless("forceSTSHeader sslRedirect sslTemporaryRedirect sslProxyHeaders hostsProxyHeaders");

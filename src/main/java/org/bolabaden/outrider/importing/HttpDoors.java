@@ -15,7 +15,7 @@ import org.bolabaden.outrider.registry.HostPattern;
 
 /**
  * Chooses the frontend ports of a haproxy.cfg that become the edge's two HTTP ports. A firewall may have guarded any
- * other port, so its services are closed. Pure.
+ * other port, so its services are imported to refuse all clients. Pure.
  *
  * @param services makes the services of one port, or of a TLS port and a plain one
  */

@@ -42,8 +42,8 @@ record LoginKeys(TraefikSetUp setUp, ServiceDraft draft) {
     }
 
     /**
-     * Converts a forwardAuth middleware. Both proxies ask the login server before they change a request, so an earlier
-     * change closes the service.
+     * Converts a forwardAuth middleware. Both proxies ask the login server before they change a request, so if an
+     * earlier middleware changes it, the imported service refuses all clients.
      */
     boolean ask(String name, UnreadKeys keys) {
         boolean changed = draft.keys.has("strip_path")

@@ -11,8 +11,8 @@ import org.bolabaden.outrider.traefik.model.KeyTree;
 import org.bolabaden.outrider.traefik.model.Middleware;
 
 /**
- * Converts Traefik's middlewares into keys of services.yaml. A middleware without such keys closes the service, unless
- * it keeps no visitor out.
+ * Converts Traefik's middlewares into keys of services.yaml. If a middleware cannot be converted and may keep visitors
+ * out, the imported service refuses all clients.
  */
 final class MiddlewareKeys {
     // These types can be dropped: without them no request gets through that was refused before.
@@ -131,7 +131,10 @@ final class MiddlewareKeys {
         return average == 0 || (average > 0 && seconds > 0);
     }
 
-    /** Returns the key's whole number, or {@code absent} without the key. Any other value gives -1, which closes the service. */
+    /**
+     * Returns the key's whole number, or {@code absent} without the key. Any other value gives -1, which makes the
+     * imported service refuse all clients.
+     */
     private static long whole(KeyTree key, long absent) {
         if (!key.exists()) {
             return absent;

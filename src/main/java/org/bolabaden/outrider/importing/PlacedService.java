@@ -16,7 +16,8 @@ record PlacedService(String host, String path, RequestFate meant, RequestFate fa
      * own.
      */
     boolean standsFor(PlacedService closer) {
-        // A host with a route of its own keeps its name, even for the same backend: checks and certificates go by that.
+        // A host that another line of haproxy.cfg routes is not left to a wildcard, even for the same backend: checks
+        // and certificates need its name.
         boolean ownRoute = closer.meant.isServed()
                 && closer.path.isEmpty()
                 && !closer.meant.line().equals(meant.line());
@@ -25,7 +26,10 @@ record PlacedService(String host, String path, RequestFate meant, RequestFate fa
                 && (fate.draft().isClosed() || !closer.fate.draft().isClosed());
     }
 
-    /** Takes note of requests that fall to this place although HAProxy treated them otherwise. */
+    /**
+     * Records that this service will also get other requests. If HAProxy treated them differently, the service gets a
+     * comment; if more strictly, it refuses all clients.
+     */
     void alsoGets(String requests, RequestFate other) {
         if (meant.isLike(other)) {
             fate.draft().notes.addAll(other.draft().notes);
@@ -42,8 +46,8 @@ record PlacedService(String host, String path, RequestFate meant, RequestFate fa
     }
 
     /**
-     * Makes this place a service that refuses all clients. No server got its requests, and without a service they would
-     * fall to the wider one.
+     * Makes this host and path a service that refuses all clients. HAProxy sent its requests to no server, and without
+     * a service of their own they would reach that of a wildcard host or a shorter path.
      */
     void refuseInside(PlacedService wider) {
         ServiceDraft draft = fate.draft();

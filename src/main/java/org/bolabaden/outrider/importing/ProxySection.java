@@ -91,7 +91,8 @@ record ProxySection(String kind, String name, int number, List<Line> lines) {
         boolean proxy = HAS_DEFAULTS.matcher(kind).matches();
         List<Line> lines = new ArrayList<>();
         if (proxy || (kind.equals("defaults") && head.words.contains("from"))) {
-            // Defaults that are not in this file may have any rule, so they stand as a line that no reader knows.
+            // A defaults section in another file may have any rule, so it is represented by a line that counts as
+            // unknown.
             Line unseen = new Line(head.number, List.of("defaults of another file"));
             lines.addAll(defaults.getOrDefault(head.after("from"), List.of(unseen)));
         }

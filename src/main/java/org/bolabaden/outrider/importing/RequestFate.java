@@ -51,7 +51,8 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
                             default -> " has HAProxy answer these requests itself";
                         })
                 .ifPresent(draft.notes::add);
-        // The rules before the last one are noted too, since some of these requests may have taken another way.
+        // The comments also name the rules before the deciding one, since those may have sent some of the requests
+        // elsewhere.
         walk.steps().stream()
                 .filter(rule -> rule.action() != Action.REFUSE
                         && rule.action() != Action.HEADER
@@ -63,14 +64,17 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
         return !backend.isEmpty();
     }
 
-    /** Returns true if one service can stand for both treatments. */
+    /**
+     * Returns true if HAProxy sends both requests to the same backend with the same settings, or serves neither. One
+     * service can then take both.
+     */
     boolean isLike(RequestFate other) {
         return isServed() ? backend.equals(other.backend) && draft.servesLike(other.draft) : !other.isServed();
     }
 
     /**
-     * Combines the fate of a request over TLS with that of the same request without. Outrider's edges treat both alike,
-     * or redirect the plain one to HTTPS.
+     * Combines HAProxy's treatment of a request over TLS with that of the same request without. Outrider's edges treat
+     * both alike, or redirect the plain one to HTTPS.
      */
     RequestFate beside(RequestFate plain) {
         RequestFate both = (isServed() || !plain.isServed() ? this : plain).copy();
@@ -103,7 +107,10 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
         return draft.notes.isEmpty() ? "no rule took such requests" : String.join("; ", draft.notes);
     }
 
-    /** Returns true if a visitor could get something from the other fate's service that this fate refuses. */
+    /**
+     * Returns true if the service made for the other request could let a visitor through whom HAProxy refused for this
+     * one.
+     */
     boolean isStricterThan(RequestFate other) {
         Stream<String> guards = backend.equals(other.backend)
                 ? Stream.of("allow", "basic_auth", "request_headers")

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.traefik.model.Rule.Answer;
 /**
  * Compares which router or service gets a request before and after the import. Traefik asks its routers by priority;
  * Outrider takes the closest host and the longest path, by whole segments, and lacks the routers that were left out.
- * Where a service would get a request that another router refused, or that no router took, the service is closed. Any
- * other difference is a comment.
+ * Where a service would get a request that another router refused, or that no router took, the service is made to
+ * refuse all clients. Any other difference is a comment.
  */
 final class RouteOrder {
     private record Claim(Route route, HostPattern host, String path) {}
@@ -22,14 +22,20 @@ final class RouteOrder {
     private static final Comparator<Claim> CLOSEST_FIRST =
             Comparator.comparing(Claim::host, HostPattern.CLOSEST_FIRST).thenComparing(claim -> -claim.path.length());
 
-    /** The changes to the drafts. They are applied at the end, so that one closed service does not close the next. */
+    /**
+     * The pending changes to the imported services. They are applied at the end, so that making one service refuse all
+     * clients does not do the same to the next.
+     */
     private final List<Runnable> remarks = new ArrayList<>();
 
     private final Set<List<Object>> remarked = new HashSet<>();
 
     private RouteOrder() {}
 
-    /** Closes the drafts of these routes, or adds comments to them, where the import sends a request elsewhere. */
+    /**
+     * Finds the requests that would go elsewhere after the import. The services concerned get a comment, or are made to
+     * refuse all clients.
+     */
     static void compare(List<Route> routes) {
         RouteOrder order = new RouteOrder();
         List<Route> byPriority = routes.stream()
@@ -64,7 +70,7 @@ final class RouteOrder {
                 .filter(claim -> !claim.route.isTcp() && (path + "/").startsWith(claim.path + "/"))
                 .map(Claim::route)
                 .findFirst();
-        // Every tcp service counts as serving, since each gets a port of its own.
+        // Compare every matching tcp service, not only the closest one, since each gets a port of its own.
         Stream.concat(ours.stream(), claims.stream().map(Claim::route).filter(Route::isTcp))
                 .forEach(service -> served(service, near, host, path));
         for (Route route : near) {
@@ -140,7 +146,10 @@ final class RouteOrder {
         return fits;
     }
 
-    /** The routers that may get the request at that entrance: down to the priority of the first one that surely does. */
+    /**
+     * Returns the routers that may get the request at that entry point, by falling priority. The list ends at the
+     * priority of the first router that certainly takes it.
+     */
     private static List<Route> takers(
             List<Route> byPriority, TraefikEntrance entrance, Route like, String host, String path) {
         List<Route> takers = new ArrayList<>();

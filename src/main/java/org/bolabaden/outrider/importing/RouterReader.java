@@ -18,8 +18,8 @@ final class RouterReader {
     static final String NO_RULE =
             "its labels have no rule, so that Traefik's defaultRule names it" + ContainerLabels.DISCOVERY;
 
-    // These keys are handled elsewhere: rule and priority by the route, the entry points by the entrance, and the
-    // others by the chain resolver.
+    // Other classes handle these keys: Route the rule and priority, TraefikEntrance the entry points, and ChainResolver
+    // the rest.
     private static final String ELSEWHERE = "rule ruleSyntax priority entryPoints service middlewares parentRefs";
 
     private final TraefikSetUp setUp;
@@ -132,7 +132,8 @@ final class RouterReader {
             return;
         }
         if (first.limit().isEmpty() && !first.tls() && setUp.hasHttps()) {
-            // Port 80 may have been for the home network, and port 443 for the public or behind a login.
+            // Serving this plain HTTP router by HTTPS could expose it: port 80 may have been for the home network,
+            // while port 443 is public or needs a login.
             draft.close("Traefik served it by plain HTTP alone, and Outrider would serve it by HTTPS");
         }
         if (first.limit().isEmpty()) {

@@ -8,8 +8,8 @@ import org.bolabaden.outrider.importing.Acl.Truth;
 import org.bolabaden.outrider.importing.ProxySection.Line;
 
 /**
- * Converts the effects of haproxy.cfg's rules on a request into keys of services.yaml. A rule without such a key closes
- * the service. Pure.
+ * Converts the effects of haproxy.cfg's rules on a request into keys of services.yaml. If a rule cannot be converted,
+ * the imported service refuses all clients. Pure.
  *
  * @param door the port at which the request came in
  */
@@ -87,7 +87,8 @@ record RuleKeys(HaproxyDoor door, ServiceDraft draft) {
         if (line.word(1).equals("add-header")) {
             draft.notes.add(line + " added to " + name + ", and " + key + " replaces it");
         }
-        // A request header that is not converted closes the service, because the visitor could send it.
+        // If a rule for a request header cannot be converted, the imported service refuses all clients, because a
+        // visitor could forge that header.
         return !request || draft.keys.path(key).has(name);
     }
 

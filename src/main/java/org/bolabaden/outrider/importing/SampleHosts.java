@@ -9,7 +9,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.HostPattern;
 
-/** Divides all host names by the tests of a haproxy.cfg, as finely as services.yaml can. Pure. */
+/**
+ * Chooses the sample host names with which the import tries out the rules of a haproxy.cfg: one for each group of names
+ * that its ACLs tell apart. Pure.
+ */
 final class SampleHosts {
     private static final String EVERY = "*";
 

@@ -14,7 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.HostClaim;
 
-/** Divides all paths by the tests of a haproxy.cfg, as finely as services.yaml can. Pure. */
+/**
+ * Chooses the sample paths with which the import tries out the rules of a haproxy.cfg: one for each group of paths that
+ * its ACLs tell apart. Pure.
+ */
 final class SamplePaths {
     private SamplePaths() {}
 
@@ -63,8 +66,8 @@ final class SamplePaths {
     }
 
     /**
-     * Returns the sample paths that a test takes besides its own. A test that ignores case also takes other spellings,
-     * below each of the paths that it begins with.
+     * Returns sample paths that the ACL test matches. For a test that ignores case, it adds a spelling in the other
+     * case below each known path that the test's path begins with.
      */
     private static Stream<String> strays(Acl.Path test, Set<String> stems) {
         String value = test.value();

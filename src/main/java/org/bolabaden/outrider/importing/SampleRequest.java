@@ -1,8 +1,8 @@
 package org.bolabaden.outrider.importing;
 
 /**
- * A request that stands for all that the conditions of a haproxy.cfg cannot tell from it. A star stands for characters
- * that no condition names.
+ * A made-up request with which the import tries out the rules of a haproxy.cfg. It represents all requests that match
+ * the same conditions. A star stands for characters that no condition names.
  *
  * @param host for a tcp service, the TLS server name
  * @param path empty if it is not chosen yet, so that tests of paths stay open

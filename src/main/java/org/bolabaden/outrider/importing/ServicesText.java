@@ -129,8 +129,8 @@ public final class ServicesText {
     }
 
     /**
-     * Drops each key whose value services.yaml refuses, and closes the service. If the whole service were left out, its
-     * requests would go to another one.
+     * Drops each key whose value services.yaml refuses, and makes the service refuse all clients. If the whole service
+     * were left out, its requests would go to another one.
      *
      * @return the mistake that remains without any key: in the hosts, paths, port or backends
      */

@@ -60,7 +60,10 @@ final class TraefikImport {
                 .flatMap(routing -> routing.routers().values().stream());
     }
 
-    /** Leaves out what services.yaml would refuse. Of the routers for one host and path, the one that visitors met stays. */
+    /**
+     * Marks the routers as left out whose services would be invalid in services.yaml. Of several routers for one host
+     * and path only one stays, chosen by public entry point, then TLS, then priority.
+     */
     private static List<Route> placed(List<Route> routes) {
         Map<String, Route> owners = new HashMap<>();
         List<Route> placed = new ArrayList<>();
@@ -102,8 +105,8 @@ final class TraefikImport {
     }
 
     /**
-     * Returns the mistake in a draft's hosts, paths or backends. A mistake in another key only drops that key and
-     * closes the service, when the text is written.
+     * Returns the mistake in a draft's hosts, paths or backends. A mistake in another key only drops that key and makes
+     * the service refuse all clients, when the text is written.
      */
     private static Optional<String> mistake(ServiceDraft draft) {
         ObjectNode keys = draft.under("a").retain("hosts", "sni", "paths", "backends");

@@ -10,12 +10,13 @@ import org.bolabaden.outrider.traefik.model.Rule;
 import org.bolabaden.outrider.traefik.model.Rule.Answer;
 
 /**
- * Hosts and paths that stand for all requests: one of each kind that the rules tell apart. For names and beginnings of paths that is
- * exact. A regular expression that no sample stands for perhaps takes a request. Pure.
+ * The sample hosts and paths with which the import tries out Traefik's rules: one for each group of requests that the
+ * rules tell apart. That is exact for host names and path prefixes. A regular expression that no sample covers counts
+ * as a possible match. Pure.
  */
 final class TraefikSamples {
-    // The sample label has a character of each kind that a label may have, so that a narrower pattern does not match
-    // it.
+    // This text replaces the star in a sample host. It has each kind of character that a DNS label may have, so that a
+    // narrower pattern does not match it.
     private static final String ANY_LABEL = "0abcdefghijklmnopqrstuvwxyz-123456789a";
     private static final String TWO_LABELS = ANY_LABEL + "." + ANY_LABEL;
     private static final int MOST_PATTERNS = 30;

@@ -103,7 +103,10 @@ final class TraefikSetUp {
                 all.of(protocol).routers(), services, all.of(protocol).middlewares());
     }
 
-    /** Returns true if Traefik has port 443; without its entry points, if a router has TLS. */
+    /**
+     * Returns true if Traefik listens at port 443. If its entry points are not known, returns true if any HTTP router
+     * has TLS.
+     */
     boolean hasHttps() {
         return settings.entryPoints().isEmpty()
                 ? config.http().routers().values().stream()
@@ -148,8 +151,8 @@ final class TraefikSetUp {
     }
 
     /**
-     * Returns the reasons that close the sources which define this middleware or service. Traefik may have refused such
-     * a source whole.
+     * Returns what was not understood in the files or labels that define this middleware or service. Traefik may have
+     * refused such a file or container as a whole.
      */
     Stream<String> closedBy(Protocol protocol, Element element) {
         return sources.stream()

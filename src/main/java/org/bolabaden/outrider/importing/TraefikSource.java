@@ -54,8 +54,8 @@ record TraefikSource(
     }
 
     /**
-     * Returns true if the source has no tree, like the API. A container that Traefik ignores has none either, but
-     * defines nothing.
+     * Returns true if this configuration came from Traefik's API, and so has no parsed file or labels. It is also true
+     * for a container that Traefik ignores, but that defines nothing.
      */
     boolean isOfApi() {
         return tree.node().isMissingNode();

@@ -9,8 +9,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.traefik.model.KeyTree;
 
 /**
- * The keys of one definition that no code has taken yet. A converter gets values only by taking them, and what is left closes the
- * service. So a key that the converter has never heard of cannot be passed over.
+ * The keys of one definition that no code has taken yet. A converter gets values only by taking them, and any key that
+ * is left makes the imported service refuse all clients. So a key that the converter has never heard of cannot be
+ * passed over.
  */
 final class UnreadKeys {
     private static final String API_FIELDS = "name provider type status error usedBy using serverStatus priorityStr";
@@ -46,12 +47,15 @@ final class UnreadKeys {
         return at;
     }
 
-    /** Takes paths, separated by spaces, that change nothing for a visitor. */
+    /** Marks settings as handled that change nothing for a visitor. Their key paths are separated by spaces. */
     void harmless(String paths) {
         Stream.of(paths.split(" ", -1)).forEach(this::take);
     }
 
-    /** Takes paths, separated by spaces, that keep no visitor out, and returns those that are set. */
+    /**
+     * Marks settings as handled that the import does not convert, and returns those that are set. Their key paths are
+     * separated by spaces.
+     */
     List<String> dropped(String paths) {
         return Stream.of(paths.split(" ", -1))
                 .filter(path -> take(path).exists())

@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.importing.ProxySection.Line;
 
-/** The lines of a section that no reader has taken yet. What is left in the end closes the section's services. */
+/**
+ * The lines of a haproxy.cfg section that the import has not handled yet. If any is left in the end, the section's
+ * services refuse all clients.
+ */
 final class UnreadLines {
     private final List<Line> left;
 

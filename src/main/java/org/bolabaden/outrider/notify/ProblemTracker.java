@@ -112,7 +112,10 @@ public final class ProblemTracker {
         waitFrom(at);
     }
 
-    /** A service, one of its backends, or without a service a rendered file or a receiver, as events name them. */
+    /**
+     * Identifies what a problem is about: a service, or one of its backends. Without a service, {@code backend} holds
+     * the name of a rendered file or a receiver, as in events.
+     */
     public record Listed(Optional<String> service, Optional<String> backend) {}
 
     private void opens(Event event, Instant at) {

@@ -3,25 +3,29 @@ package org.bolabaden.outrider.observe;
 import java.time.Duration;
 
 /**
- * Lets the periodic work of all threads fall on the same instants. A processor that wakes up has cold caches, so ten small jobs at once
- * cost much less than the same jobs one by one.
+ * Lets the periodic work of all threads fall on the same instants. A processor that wakes up has cold caches, so ten
+ * small jobs at once cost much less than the same jobs one by one.
  *
- * <p>A pause is never longer than its period, so nothing is noticed later. It is at most a twentieth shorter: a thread that is out of step
- * gets there in twenty turns.
+ * <p>A pause is never longer than its period, so nothing is noticed later. It is at most a twentieth shorter: a thread
+ * falls into step with the others within twenty periods.
  */
 public final class Cadence {
     private static final int STEPS = 20;
-    // A little over 0.6 s, so that processes with neighbouring ids are far apart.
+    // Each process shifts its wake-ups by its id times this, about 0.6 s, so that processes with neighbouring ids wake
+    // up far apart.
     private static final long PHASE_PER_PID = 618_033_989;
 
     private Cadence() {}
 
-    /** The pause for work that repeats with that period. Each process has its own instants. */
+    /**
+     * Returns how long periodic work should sleep: the period, shortened a little so that the threads of this process
+     * come to wake up together.
+     */
     public static Duration pause(Duration period) {
         return Duration.ofNanos(pause(period.toNanos(), now()));
     }
 
-    /** The time to the next instant, however near it is, for a timer that counts in milliseconds. */
+    /** Returns the milliseconds until this process's next shared wake-up for that period, however soon that is. */
     public static long millisToNext(Duration period) {
         return Math.ceilDiv(period.toNanos() - Math.floorMod(now(), period.toNanos()), 1_000_000);
     }

@@ -6,8 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A thread that works in turns until it is closed. Its heartbeat shows if it is stuck. It survives a bug in a turn, and
- * reports the bug once until a turn succeeds. Other threads can wake it before its pause is over.
+ * A thread that repeats a task, with pauses, until it is closed. One run of the task is a turn. Its heartbeat shows if
+ * it is stuck. It survives a bug in a turn, and reports the bug once until a turn succeeds. Other threads can wake it
+ * before its pause is over.
  */
 public final class Worker implements AutoCloseable {
     /** One turn of a worker's loop. */

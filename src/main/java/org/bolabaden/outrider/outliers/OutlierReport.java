@@ -25,7 +25,8 @@ record OutlierReport(
         Map<BackendId, Suspicion> suspicions, Map<ServiceName, FailingSite> failing, Set<ServiceName> countedApart) {
     static final OutlierReport NOTHING = new OutlierReport(Map.of(), Map.of(), Set.of());
 
-    // A trial is shown only after this time. One that ends sooner was about bad requests, or about a backend that died.
+    // The status shows a suspected backend's reduced share only after this time. A suspicion that ends sooner was
+    // caused by bad requests, or by a backend that died.
     private static final Duration WORTH_TELLING = Duration.ofSeconds(3);
 
     static OutlierReport of(Map<ServiceName, ServiceWatch> watches, Instant now) {

@@ -159,7 +159,9 @@ public final class OutlierStage implements Stage, CauseSource {
                         .orElse(event)));
     }
 
-    /** Returns the ejections and trials that the next plan must apply. */
+    /**
+     * Returns which backends the next plan must take out, or give a small share, because visitors' requests fail there.
+     */
     public Outliers outliers() {
         return report.forPlan();
     }

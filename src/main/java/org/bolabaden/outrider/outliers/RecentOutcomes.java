@@ -59,7 +59,10 @@ final class RecentOutcomes {
                 .reduce(Outcomes.NONE, Outcomes::plus);
     }
 
-    /** Returns true if requests have gone wrong at backends that were counted together. */
+    /**
+     * Returns true if requests have failed in a pool that Traefik counts as a whole, so that the failing backend is not
+     * known.
+     */
     boolean hasPooledFailures() {
         return newestFirst.stream()
                 .anyMatch(sample ->

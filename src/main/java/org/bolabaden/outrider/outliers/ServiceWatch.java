@@ -101,7 +101,8 @@ final class ServiceWatch {
         recent.forget(now, lastDown.keySet());
         suspicions.keySet().retainAll(up);
         if (suspicions.keySet().containsAll(up)) {
-            // All backends that are up are under suspicion, so no twin does better.
+            // If all backends that are up are suspected, none does better than the others, so the suspicions are
+            // dropped.
             suspicions.clear();
         }
     }

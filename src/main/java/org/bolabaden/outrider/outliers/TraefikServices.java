@@ -87,7 +87,10 @@ final class TraefikServices {
         }
     }
 
-    /** Returns true for the pool of a PROXY hop's first leg, whose servers Outrider counts through HAProxy instead. */
+    /**
+     * Returns true if this Traefik service hands its requests to a pool in HAProxy that chooses the owner. HAProxy's
+     * counters are used for those instead.
+     */
     private static boolean isCountedByHaproxy(Service service, List<String> parts) {
         return !parts.contains("http")
                 && service.route()

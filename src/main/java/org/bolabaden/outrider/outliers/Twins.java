@@ -22,7 +22,8 @@ import org.bolabaden.outrider.registry.Service;
  */
 record Twins(Service service, List<Backend> up, Set<BackendId> doubted) {
     /**
-     * The twins of a planned service. The plan has an ejected backend as held, so its own checks tell whether it is up.
+     * Finds the service's backends that pass their checks and may serve. That includes backends taken out for failing
+     * visitors' requests, which the plan shows as held.
      */
     static Twins of(ServicePlan plan, Function<BackendId, Optional<BackendHealth>> health) {
         List<Backend> up = plan.servers().stream()
@@ -58,9 +59,9 @@ record Twins(Service service, List<Backend> up, Set<BackendId> doubted) {
     }
 
     /**
-     * Returns true if the backend divides its requests by weight with one of those twins. A local backend does not with
-     * the peers that stand by for it, and a container that has its own router in this node's Traefik does not with any
-     * twin.
+     * Returns true if weights decide whether this backend or one of those twins gets a request. They do not between a
+     * local backend and the peers that stand by for it, nor for a container that has its own router in this node's
+     * Traefik.
      */
     boolean sharesRequests(Backend backend, Set<BackendId> twins) {
         List<Backend> others =

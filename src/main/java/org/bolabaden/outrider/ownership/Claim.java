@@ -84,8 +84,8 @@ public record Claim(
     }
 
     /**
-     * Returns true if both claims are for copies of one application. Copies that both ask for one at a time may have
-     * different names.
+     * Returns true if both claims are for copies of one application. If both are labelled {@code one-at-a-time}, their
+     * application names may differ.
      */
     boolean isTwinOf(Claim other) {
         boolean inTurn = copies == Copies.ONE_AT_A_TIME && other.copies == copies && isGuarded() == other.isGuarded();
@@ -106,8 +106,9 @@ public record Claim(
     }
 
     /**
-     * Returns true if Traefik could not choose between the two claims by their priorities. HTTPS decides where both serve
-     * it, since the plain router under a rule may be another container's, such as its redirect to HTTPS.
+     * Returns true if the routers of both claims have the same priority, so that Traefik could not choose between them.
+     * If both serve HTTPS, only that priority counts: the plain HTTP router with the same rule may belong to another
+     * container, such as one that redirects to HTTPS.
      */
     boolean ranksLike(Claim other) {
         Map<EdgeScheme, Integer> own = requests.priorities();

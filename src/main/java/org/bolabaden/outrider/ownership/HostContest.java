@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** Decides among the claims for one host that services.yaml and the host's name allow. Used once. */
+/**
+ * Decides which containers serve a host name that several may claim. It gets only the claims that services.yaml and the
+ * host's name allow. An instance makes one decision.
+ */
 final class HostContest {
     private final List<Claim> left;
     private final List<NodeName> listed;
@@ -37,15 +40,18 @@ final class HostContest {
     }
 
     /**
-     * Returns the claims that count. A claim that is gone counts only while none runs, since it would take requests
-     * from a running one.
+     * Returns the claims of running containers, or all claims if no container runs. The claim of a container that is
+     * gone would otherwise take requests from a running one.
      */
     private List<Claim> running() {
         List<Claim> running = left.stream().filter(Claim::runs).toList();
         return running.isEmpty() ? List.copyOf(left) : running;
     }
 
-    /** The oldest claim that counts. A guarded claim also counts while its container restarts. */
+    /**
+     * Returns the oldest claim that still competes for the host. A container with a guard keeps competing while it
+     * restarts.
+     */
     private Optional<Claim> firstOfItsKind() {
         List<Claim> running = running();
         return left.stream()
@@ -53,7 +59,10 @@ final class HostContest {
                 .findFirst();
     }
 
-    /** The kind of label that had the host first keeps it, unless all its claims are dead and have an heir. */
+    /**
+     * Keeps either the claims by Traefik's labels or those by Outrider's own labels, since the two never share a host.
+     * The kind that had the host first wins, unless all its nodes are dead and living containers replace theirs.
+     */
     private void keepOneKind(Claim first) {
         List<Claim> kind = running().stream()
                 .filter(claim -> claim.source() == first.source())
@@ -76,8 +85,9 @@ final class HostContest {
     }
 
     /**
-     * Twins serve together, and so do all listed nodes that let in the same visitors. Different applications under one rule are no
-     * contest where their priorities differ: as on one host, the higher one gets the requests.
+     * Adds the claim to a group that serves together, starts a new group, or refuses the claim. Twins form a group, and
+     * so do the host's listed {@code nodes} that let in the same visitors. Without such a list, different applications
+     * may have the same rule if their priorities differ: as on one host, the higher one gets the requests.
      */
     private void enter(Claim claim, List<List<Claim>> groups) {
         Optional<List<Claim>> twins = groups.stream()
@@ -100,8 +110,8 @@ final class HostContest {
     }
 
     /**
-     * Returns the order in which the nodes take turns: that of {@code nodes}, or else by age. It is one order for all
-     * rules of the host, so that they all lead to the same node.
+     * Returns the nodes in order of preference: as the host's {@code nodes} lists them, or else the oldest claim first.
+     * It is one order for all rules of the host, so that they all lead to the same node.
      */
     private List<NodeName> turns(List<List<Claim>> groups) {
         return groups.stream()

@@ -11,7 +11,10 @@ public final class NodeHosts {
 
     private NodeHosts() {}
 
-    /** Whether the host has the node's name in it. A node that is called like a domain has no such hosts. */
+    /**
+     * Returns true if the host name contains the node's name in front of its domain. A node that is named like the
+     * domain itself does not match.
+     */
     public static boolean names(String host, NodeName node) {
         return names(labels(host), node);
     }

@@ -8,7 +8,7 @@ import org.bolabaden.outrider.registry.NodeName;
  * The dead and the renamed nodes among those that made claims.
  *
  * @param dead the nodes whose Outrider and proxy both do not answer, each with its last sign of life
- * @param renamed the new name of each node that is still heard under its former one
+ * @param renamed the new name of each node whose reports still carry its former name
  */
 public record NodeStates(Map<NodeName, Instant> dead, Map<NodeName, NodeName> renamed) {
     public static final NodeStates ALL_ALIVE = new NodeStates(Map.of(), Map.of());
@@ -22,7 +22,7 @@ public record NodeStates(Map<NodeName, Instant> dead, Map<NodeName, NodeName> re
         return dead.containsKey(node);
     }
 
-    /** What services.yaml calls that node now. */
+    /** Returns the node's present name in services.yaml, which differs from the given one if the node was renamed. */
     NodeName present(NodeName node) {
         return renamed.getOrDefault(node, node);
     }

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.ownership;
 import java.util.Optional;
 
 /**
- * A claim that gets no visitors of other nodes.
+ * A container's claim to a host name that was refused, so that other nodes send it no visitors.
  *
  * @param holder the claim that gets them instead; empty: services.yaml or the host's name decides
  * @param reason the cause and the remedy, for the user

@@ -9,15 +9,17 @@ import java.util.stream.Stream;
 /**
  * Passes the claims of dead nodes on to living ones, for one host.
  *
- * <p>A container that was started after the node's last sign of life is its rescue, and always inherits. A container that was there before
- * is another application that had lost the name. It inherits only a name without a guard: Outrider cannot compare two logins, and a
- * node's death must not let in the visitors that the node refused.
+ * <p>A container that was started after the node's last sign of life counts as a replacement, and always inherits the
+ * host name. A container that was there before is another application that had lost the name. It inherits only a name
+ * without a guard: Outrider cannot compare two logins, and a node's death must not let in the visitors that the node
+ * refused.
  *
  * @param claims the oldest first
  */
 record Succession(List<Claim> claims, NodeStates nodes) {
     /**
-     * Returns the refusals for dead nodes' claims that have an heir, and the claims that their guards still keep out.
+     * Refuses each dead node's claim that a living container replaces. If that claim had a guard, the claims that had
+     * lost to it before the node died are refused too.
      */
     Stream<Refusal> refusals() {
         return claims.stream()
@@ -46,8 +48,8 @@ record Succession(List<Claim> claims, NodeStates nodes) {
     }
 
     /**
-     * Refuses the dead claim, and the claims that its guard had kept out. These would otherwise win, being older than
-     * the heir.
+     * Refuses the dead node's claim in favour of its replacement. If it had a guard, the claims that had lost to it are
+     * refused too: they are older than the replacement, and would otherwise win the host.
      */
     private Stream<Refusal> passOn(Claim dead, Claim heir) {
         Stream<Refusal> keptOut = living().filter(claim -> dead.isGuarded() && !isAfterDeath(claim, dead))

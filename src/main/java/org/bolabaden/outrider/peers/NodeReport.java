@@ -122,7 +122,7 @@ public record NodeReport(
         return NodeReportCopy.of(this, copy -> copy.edition = offered);
     }
 
-    /** Returns a copy that vouches for these routes. */
+    /** Returns a copy that reports the containers of these routes as healthy. */
     public NodeReport vouching(Set<String> routes) {
         return NodeReportCopy.of(this, copy -> copy.vouched = routes);
     }

@@ -50,8 +50,8 @@ final class PeerPolling implements AutoCloseable {
     private final PeerToken token;
     private final BooleanSupplier waiting;
     private volatile Handshake handshake = Handshake.NEW;
-    // When the last connection ended, or the peer last answered without the plain token. Another program may listen
-    // there since, so earlier calls from that address do not count.
+    // The peer's address is trusted with the plain token only if it has sent that token after this time: when the last
+    // connection ended, or the peer last answered without it. Another program may have taken the address since.
     private volatile Optional<Long> callsCountSince = Optional.empty();
     // The ETag of the last answer, which the peer need not send again.
     private volatile Optional<String> tag = Optional.empty();
@@ -142,7 +142,7 @@ final class PeerPolling implements AutoCloseable {
             Optional<Path> file = settings.tokenFile().filter(_ -> pause.isZero() && !closed);
             return new Next(pause, file.isPresent() ? Optional.of(token.read(file.get())) : Optional.empty());
         } catch (IOException unreadable) {
-            // The next request reads it again, and reports that.
+            // The next request reads the token file again, and reports the failure.
             return new Next(pause, Optional.empty());
         }
     }

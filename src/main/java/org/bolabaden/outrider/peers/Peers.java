@@ -214,7 +214,10 @@ public final class Peers implements DrainSource {
         return all;
     }
 
-    /** The routes that each peer vouches for. A peer that has fallen silent vouches for none. */
+    /**
+     * Returns, for each peer, the routes whose containers it reports as healthy. A peer that has fallen silent has
+     * none.
+     */
     public Map<NodeName, Set<String>> vouched() {
         Map<NodeName, Set<String>> all = new LinkedHashMap<>();
         members.forEach((node, member) ->

@@ -16,9 +16,9 @@ record QuestionPace(Duration interval, boolean waiting) {
 
     /** The outcome of a request to a peer. */
     enum Outcome {
-        /** The peer's offers have changed. */
+        /** The routes that the peer offers, or those that it reports as healthy, have changed. */
         NEWS,
-        /** The peer's offers are unchanged. */
+        /** The peer offers the same routes as before, and reports the same ones as healthy. */
         SAME,
         /** The peer gave no answer, or a wrong one. */
         FAILED

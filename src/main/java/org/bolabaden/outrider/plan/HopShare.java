@@ -22,7 +22,7 @@ public record HopShare(Weight weight, Set<ServerPlan.Caveat> caveats) {
         caveats = Set.copyOf(caveats);
     }
 
-    /** The share of a node in the pool of that leg. */
+    /** Returns a node's weight in the HAProxy pool that forwards a route's HTTP or HTTPS requests to its owners. */
     public static HopShare of(NodeName node, ServicePlan plan, RouteLeg leg) {
         return plan.servers().stream()
                 .filter(server ->

@@ -53,7 +53,8 @@ record LatencyShares(Percent floor) {
         if (nanos - median < BAND_NANOS * band || nanos < median * (1 + BAND_SHARE * band)) {
             return Percent.FULL;
         }
-        // A reduced share stays at least LEAST_CHANGE below 100 %, so that the way back is a change that counts.
+        // Keep a reduced share at least LEAST_CHANGE below 100 %. Otherwise the step back to full weight would be
+        // ignored as too small.
         int points = Math.min((int) Math.round(100 * median / nanos), Percent.FULL.points() - LEAST_CHANGE);
         return new Percent(Math.max(points, floor.points()));
     }

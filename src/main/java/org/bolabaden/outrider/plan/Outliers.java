@@ -22,7 +22,8 @@ import org.bolabaden.outrider.registry.Weight;
 public record Outliers(Map<BackendId, String> ejected, Map<BackendId, String> onTrial, Set<ServiceName> countedApart) {
     public static final Outliers NONE = new Outliers(Map.of(), Map.of(), Set.of());
 
-    // The weight of a backend on trial. Beside one twin of weight 100, it gets a twelfth of the requests.
+    // The weight of a backend that is suspected of failing visitors' requests, while it is compared with its twins.
+    // Beside one twin of weight 100, it gets a twelfth of the requests.
     private static final int TRIAL_WEIGHT = 9;
 
     public Outliers {
@@ -31,7 +32,7 @@ public record Outliers(Map<BackendId, String> ejected, Map<BackendId, String> on
         countedApart = Set.copyOf(countedApart);
     }
 
-    /** Returns what the checks say, with an ejected backend as held. */
+    /** Changes the backend's verdict from up to held if it was taken out for failing visitors' requests. */
     BackendSnapshot judged(BackendId backend, BackendSnapshot checked) {
         String why = ejected.get(backend);
         Verdict verdict = checked.verdict();
@@ -45,7 +46,10 @@ public record Outliers(Map<BackendId, String> ejected, Map<BackendId, String> on
                 checked.answer());
     }
 
-    /** Returns the plan with the weights of the trials, and with the servers marked that are counted apart. */
+    /**
+     * Returns the plan with small weights for the suspected backends, and with a mark on the servers whose requests
+     * Traefik must count separately.
+     */
     Plan applied(Plan plan) {
         if (onTrial.isEmpty() && countedApart.isEmpty()) {
             return plan;

@@ -107,8 +107,8 @@ public final class Planner {
     }
 
     /**
-     * Returns true if the service's first checks can change its routing. A discovered name with one backend always
-     * leads there.
+     * Returns true if the service's first checks can change its routing. A service from labels that has one backend is
+     * routed to it whatever the checks say.
      */
     static boolean dependsOnChecks(Service service) {
         return service.route().isEmpty() || service.backends().size() > 1;

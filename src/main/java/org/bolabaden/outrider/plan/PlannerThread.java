@@ -27,7 +27,8 @@ public final class PlannerThread implements AutoCloseable {
     private static final long COSTLY_NANOS = 700_000;
     private static final int REST = 4;
     private static final long LONGEST_REST_NANOS = 500_000_000;
-    // A plan takes a tenth of a second at the most, on a machine that has time for it.
+    // After this long, the planner counts as stuck. A plan takes at most a tenth of a second unless the machine is
+    // overloaded.
     private static final Duration LONGEST_TURN = Duration.ofSeconds(30);
     private static final Duration LAST_PLAN = Duration.ofSeconds(1);
 

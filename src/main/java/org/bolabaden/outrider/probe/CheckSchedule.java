@@ -139,7 +139,8 @@ final class CheckSchedule {
             known.askers.add(future);
             soon(plan.backend.id(), now);
         } else {
-            // The requested check would run beside the scheduled one, whose result answers another question.
+            // The backend is scheduled with a different check. Its result would not answer this request, and the two
+            // checks must not run at once.
             future.completeExceptionally(new IllegalArgumentException(
                     plan.backend.id() + " is on the schedule with another check; ask with that one"));
         }

@@ -88,7 +88,10 @@ final class HeaderScanner {
         };
     }
 
-    /** The framing that the headers tell. */
+    /**
+     * Returns how to find the body's end, according to the headers: by chunks, by length, or by the end of the
+     * connection.
+     */
     BodyFraming framing() {
         return chunked ? BodyFraming.chunked() : BodyFraming.ofLength(encoded ? -1 : contentLength);
     }

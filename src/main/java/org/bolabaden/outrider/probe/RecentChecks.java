@@ -34,7 +34,8 @@ public final class RecentChecks implements Stage {
         private void add(int took) {
             int at = ended;
             micros[at % REMEMBERED] = took;
-            // Once the ring is full, the count wraps within its second round, so it never overflows.
+            // At twice the ring's size the count drops back to the size. It still shows that the ring is full, and
+            // never overflows.
             ended = at + 1 == 2 * REMEMBERED ? REMEMBERED : at + 1;
         }
 

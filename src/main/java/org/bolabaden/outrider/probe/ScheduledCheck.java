@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class ScheduledCheck extends DueQueue.Entry {
     // Bounds the addresses remembered for a name. Beyond it all are forgotten, and must prove themselves again.
     private static final int MOST_ADDRESSES = 32;
-    // A backend counts as silent after as many timeouts as take it out by default, so the deciding checks are not held
-    // up.
+    // After this many timeouts, a backend's checks may not use the connections reserved for backends that answer. It
+    // equals the default number of failures that take a backend out, so the deciding checks are not held up.
     private static final int SILENT_AFTER = 3;
 
     PreparedCheck plan;

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.process.Commands;
 record Workers(
         NameService names, ExecutorService lookups, ExecutorService patient, ExecutorService tls, Commands commands)
         implements AutoCloseable {
-    // If the name server is down at the start, a name in the hosts file waits ten seconds for every so many names
-    // before it.
+    // The number of lookup threads. If the name server is down at the start, each lookup holds a thread for ten
+    // seconds, and even names from the hosts file have to wait for a free one.
     private static final int LOOKUPS = 16;
     private static final int PATIENT = 4;
 

@@ -93,8 +93,8 @@ public final class RedisConnection {
         Future<Reply> sent = Responses.reply(whileOpen(connection.send(request)));
         Future<Reply> answer = subscription == null ? sent : subscription.nextAnswer();
         if (subscription != null) {
-            // After a subscription, what the client takes for the answer may be a message; for SUBSCRIBE it only
-            // confirms the write.
+            // On a subscribed connection, the client may take a published message for the reply, so Subscription tells
+            // them apart. For SUBSCRIBE itself, success only means that the command was written.
             sent.onFailure(this::ended).onSuccess(subscribes ? written -> {} : this::heard);
         }
         return answer.compose(reply -> reply instanceof Reply.Refusal refusal

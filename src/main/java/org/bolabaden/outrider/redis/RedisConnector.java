@@ -107,7 +107,7 @@ public record RedisConnector(
     private Future<RedisConnection> login(
             RedisConnection link, ConnectionTarget target, Optional<String> password, Duration within) {
         if (password.isEmpty()) {
-            // A server that wants a login says so to the first question.
+            // There is no password to send. A server that needs one will refuse the first command.
             return Future.succeededFuture(link);
         }
         if (target.use() == LoginUse.WHEN_ASKED) {

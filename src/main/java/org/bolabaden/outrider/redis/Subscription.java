@@ -58,8 +58,8 @@ final class Subscription {
     }
 
     private void count() throws RedisProtocolException {
-        // A timer does not fire while a backlog is read, so a flood is noticed on a machine too slow to keep up with
-        // it.
+        // A timer resets the count, not the clock. It does not fire while a backlog is read, so a flood of messages is
+        // noticed even on a machine too slow to keep up.
         if (counted == 0) {
             vertx.setTimer(SECOND.toMillis(), fired -> counted = 0);
         }

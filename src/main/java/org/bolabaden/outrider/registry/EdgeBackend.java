@@ -110,7 +110,7 @@ public final class EdgeBackend {
     }
 
     private static Check check(Asked asked, Check.Schedule schedule) {
-        // A written check that expects nothing of the answer only sets the schedule.
+        // If the check in services.yaml accepts any status, it only sets the schedule, and the default request is used.
         Optional<Check.Http> own =
                 asked.check().filter(check -> !check.expect().status().equals(StatusRanges.ANY_ANSWER));
         Map<String, String> headers =

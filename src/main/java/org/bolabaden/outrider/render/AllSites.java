@@ -60,7 +60,10 @@ public record AllSites(List<ServiceModel> http, List<ServiceModel> tcp) {
         return http.stream().anyMatch(service -> service.site().http2());
     }
 
-    /** Whether any HTTP service has its routers in two layers, for a rate limit. */
+    /**
+     * Whether any HTTP service uses parent and child routers in Traefik, so that its rate limit is counted in one
+     * place.
+     */
     public boolean anyLayers() {
         return http.stream().anyMatch(service -> service.routers().layers() != null);
     }

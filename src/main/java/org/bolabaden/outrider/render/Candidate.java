@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * A rendered text that may replace an output, once every check has passed it.
+ * A newly rendered text that may replace a proxy's configuration file, once every check has passed it.
  *
  * @param file where the text is written for the checks: beside the output, under a name that no proxy reads
  * @param text the rendered text

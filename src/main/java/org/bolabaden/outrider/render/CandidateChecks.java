@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * Runs the proxies' own checks on the candidates. A check judges all candidates of a proxy at once, together with that
- * proxy's unchanged files. The user's commands are run by {@link ValidateCommands}.
+ * Runs the proxies' own checks on the candidates, the newly rendered texts that are to replace their files. A check
+ * judges all candidates of a proxy at once, together with that proxy's unchanged files. The user's commands are run by
+ * {@link ValidateCommands}.
  */
 record CandidateChecks(Map<Proxy, OutputCheck> checks) {
     CandidateChecks {
@@ -44,7 +45,8 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
     }
 
     /**
-     * Completes the model with the facts that this rendering takes from the machine and from the text that it replaces.
+     * Adds to the template's model what depends on this machine or on the previous file, such as IPv6 support and the
+     * user's own sections.
      */
     TemplateModel complete(Template template, TemplateModel model, PreviousOutput earlier) {
         return of(Proxy.of(template)).complete(model, earlier);
@@ -78,8 +80,8 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
     }
 
     /**
-     * Checks each of the user's files alone, and else as one of several, since it is not known how the user's proxy
-     * reads them.
+     * Checks the files rendered from the user's own templates. A file passes if it is valid alone or together with the
+     * present files, since it is not known which way the user's proxy reads it.
      */
     private static Map<Template, List<String>> ownProblems(
             OutputCheck check, List<Candidate> own, List<Candidate> standing) {

@@ -8,7 +8,8 @@ import org.bolabaden.outrider.registry.RouteLeg;
 /** Finds the priority of Outrider's routers for hosts that no other router takes. It is 1, unless another router is as low. Pure. */
 final class CatchAllPriority {
     private static final int USUAL = 1;
-    // The priorities of labels are clamped at half of this, and a 32-bit Traefik accepts it.
+    // A priority below that of every router from labels, which are clamped at half of this value. A 32-bit Traefik
+    // still accepts it.
     private static final int BELOW_LABELS = -TraefikRouters.ABOVE_LABELS;
 
     private CatchAllPriority() {}

@@ -65,7 +65,7 @@ public record EdgeRouter(
         return apart() ? places.stream().map(List::of).toList() : List.of(places);
     }
 
-    /** Returns a router that sends other requests the same way as this one. */
+    /** Returns a copy of this router with another name, rule, hosts and TLS server name, and the same destinations. */
     EdgeRouter as(String otherName, String otherRule, List<String> hosts, String asked) {
         HopRules other = new HopRules(otherRule, rules.except(), hosts, rules.terms(), rules.guard(), rules.peers());
         return new EdgeRouter(
@@ -90,7 +90,7 @@ public record EdgeRouter(
         return rules.taken();
     }
 
-    /** The address ranges that this node lets in, in the owner's place; empty if it lets in all. */
+    /** The owner's list of allowed address ranges, if this node has to enforce it before the hop; otherwise empty. */
     public List<String> allowed() {
         return to.isEmpty() ? rules.terms().allowed() : List.of();
     }
@@ -100,12 +100,15 @@ public record EdgeRouter(
         return to.isEmpty() ? Hops.list(allowed()) : Hops.OF_VISITOR;
     }
 
-    /** The priority of the router that protects this node's own label; 0 if there is none. */
+    /**
+     * The priority of the router that keeps other nodes' requests from the local container if it would mistake the
+     * node's address for the visitor's; 0 if there is no such router.
+     */
     public int guard() {
         return rules.guard().map(RouteLeg.Guard::priority).orElse(0);
     }
 
-    /** The address ranges that this node's own label lets in. */
+    /** The address ranges that the labels of this node's own container let in. */
     public List<String> guarded() {
         return rules.guard().map(own -> own.terms().allowed()).orElse(List.of());
     }

@@ -47,7 +47,8 @@ final class EdgeRouters {
         List<ServicePlan> discovered = plan.services().values().stream()
                 .filter(service -> service.service().route().isPresent())
                 .toList();
-        // Routers are not shared under a resolver, which would ask for one certificate with all names of a router.
+        // With a certificate resolver, hosts do not share routers: it would order one certificate for all hosts of a
+        // router.
         boolean many = settings.certificateResolver().isEmpty() && discovered.size() > FEW;
         List<EdgeRouter> all = new ArrayList<>();
         Map<EdgeRouter, List<EdgeRouter>> alike = new LinkedHashMap<>();
@@ -71,7 +72,7 @@ final class EdgeRouters {
 
     /**
      * Returns true if a route may share its routers with others: it takes a whole host and lets in every visitor. A
-     * drain is proven by the name of its router, so a drained route has its own.
+     * drained route keeps its own router, since Outrider looks that up by name to confirm the drain.
      */
     private static boolean isOrdinary(ServicePlan plan, DiscoveredRoute route, RouteLeg leg) {
         return route.rule().equals("Host(`" + route.host() + "`)")
@@ -106,7 +107,10 @@ final class EdgeRouters {
                         first.serverName());
     }
 
-    /** The name of the first router of a leg, and of its service in Traefik. */
+    /**
+     * Returns the name of the route's Traefik service for one scheme (HTTP or HTTPS), which its router for visitors has
+     * too.
+     */
     static String name(Service service, DiscoveredRoute route, RouteLeg leg) {
         return service.name().value() + (leg.equals(route.legs().getFirst()) ? "" : ":http");
     }
@@ -144,8 +148,8 @@ final class EdgeRouters {
     }
 
     /**
-     * Returns the destination that Traefik names to HAProxy. The pool is named by the host if possible, so that routes
-     * which share their routers send the same value.
+     * Returns the header value by which Traefik tells this node's HAProxy where to forward a request. If possible it
+     * says to choose the pool by the request's host, so that routes which share their routers send the same value.
      */
     private static String request(Forwarding.Listener listener, Service service, DiscoveredRoute route, RouteLeg leg) {
         String pool = service.name().value().equals(route.host())
@@ -189,7 +193,8 @@ final class EdgeRouters {
                         .filter(server -> !server.caveats().contains(Caveat.ABSENT))
                         .toList()
                 : up;
-        // The weights are reduced to lowest terms, so that the first check of a single owner changes no file.
+        // Divide the weights by their greatest common divisor. A single owner then has weight 1 before and after its
+        // first check, so that check changes no file.
         int unit = up.stream().mapToInt(server -> server.weight().value()).reduce(0, EdgeRouters::commonDivisor);
         return asked.stream()
                 .map(server -> new EdgeRouter.Place(

@@ -60,7 +60,10 @@ public record HopRules(
         return "(" + taken() + ") && " + ended + " && " + counted();
     }
 
-    /** The rule for requests that this node's own label must not get, because it would take a node for the visitor. */
+    /**
+     * The rule for requests that must not reach the router of this node's own container, because it would take the
+     * sending node's address for the visitor's.
+     */
     public String refused() {
         return guard.map(own -> "(" + rule + ") && " + HOPPED + " && " + counted() + " && !" + accepted(own.terms())
                         + without(own.except()))
@@ -76,7 +79,10 @@ public record HopRules(
         return rules.stream().map(other -> " && !(" + other + ")").collect(Collectors.joining());
     }
 
-    /** The value of {@link Hops#FOR}. Routers that several hosts share cannot name the host, and remove the header. */
+    /**
+     * The host for which a request's hops are counted, sent in the header {@link Hops#FOR}. It is empty if several
+     * hosts share the routers, which then remove the header.
+     */
     public String host() {
         return hosts.size() == 1 ? hosts.getFirst() : "";
     }

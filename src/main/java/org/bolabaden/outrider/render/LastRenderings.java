@@ -58,13 +58,13 @@ final class LastRenderings {
     }
 
     /**
-     * Returns the fingerprint of the output's structure. It is empty if a user's template needs the servers that the
-     * structure leaves out; then every change counts as structural.
+     * Returns a hash of the file's structure: its text without what HAProxy can change at run time, such as weights. It
+     * is empty if a user's template cannot be rendered without those parts; then every change counts as structural.
      */
     private Optional<String> structure(Template template, TemplateModel model, ServiceTexts kept) {
         try {
-            // No reload depends on the structure of Traefik's file, only the history and an event, so it is not worth a
-            // second rendering.
+            // For Traefik's built-in file, hash the model instead of rendering it a second time. No reload depends on
+            // this hash, only the history and an event.
             String shape = Proxy.of(template) == Proxy.TRAEFIK && CandidateChecks.builtin(template)
                     ? Integer.toString(model.structure().hashCode())
                     : renderer.render(template.input(), model.structure(), kept);

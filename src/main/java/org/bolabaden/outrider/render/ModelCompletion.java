@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * Completes a model with the parts that its rendering takes over from the file that it replaces, and recognises edits
- * in the user's part of that file.
+ * Adds to a template's model the parts of the previous file that are kept, such as the user's own HAProxy sections. It
+ * also recognises edits that touch only those parts.
  */
 record ModelCompletion(OutputStore store, CandidateChecks checking) {
     TemplateModel complete(Template template, TemplateModel model, boolean force) throws IOException {
@@ -23,8 +23,8 @@ record ModelCompletion(OutputStore store, CandidateChecks checking) {
     }
 
     /**
-     * Returns the record with an edit in the user's part of the file accepted, so that the file still counts as
-     * Outrider's.
+     * Accepts an edit that touches only the user's part of a rendered file. By the returned record, the edited file
+     * still counts as written by Outrider.
      */
     OutputRecord withUsersEdit(Template template, OutputRecord record, Optional<FileContent> disk) {
         if (disk.isEmpty() || !record.known() || record.wrote(disk.get())) {

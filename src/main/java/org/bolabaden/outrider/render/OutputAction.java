@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Decides what to do with an output, from the rendered text, the file's content and the output's record. Pure. */
+/**
+ * Decides whether a proxy's file is replaced or left alone. It compares the rendered text, the file's content, and what
+ * Outrider remembers having written. Pure.
+ */
 sealed interface OutputAction {
     /** The output file already has the rendered text. */
     record Settled(RenderedOutput rendered, OutputRecord record) implements OutputAction {}

@@ -19,7 +19,7 @@ final class OutputBackoff {
 
     private record Attempt(String what, Duration pause, Instant next) {}
 
-    /** Returns true if this very attempt failed so recently that it is not worth another try. */
+    /** Returns true if the same attempt for this file has failed, and the pause before its retry is not over. */
     boolean waits(Path output, String what, Instant now) {
         Attempt attempt = failed.get(output);
         // A clock that was set back must not make the pause longer.

@@ -2,7 +2,10 @@ package org.bolabaden.outrider.render;
 
 import java.util.List;
 
-/** Judges candidates before they replace anything. Blocks for at most a time limit of its own; never changes a file. */
+/**
+ * Validates newly rendered texts before they replace a proxy's files. Blocks for at most a time limit of its own; never
+ * changes a file.
+ */
 @FunctionalInterface
 public interface OutputCheck {
     /**
@@ -22,7 +25,8 @@ public interface OutputCheck {
     }
 
     /**
-     * Completes the model with the facts that a rendering takes from the machine and from the text that it replaces.
+     * Adds to the template's model what depends on this machine or on the previous file, such as IPv6 support and the
+     * user's own sections.
      */
     default TemplateModel complete(TemplateModel model, PreviousOutput earlier) {
         return model;
@@ -33,7 +37,10 @@ public interface OutputCheck {
         return false;
     }
 
-    /** Whether a text was rendered from a built-in template, though its record may be lost. */
+    /**
+     * Returns true if the text begins with the header of a built-in template. That identifies Outrider's file even if
+     * the saved state is lost.
+     */
     static boolean isOurs(String text) {
         return text.stripLeading().startsWith("# Rendered by Outrider from ");
     }

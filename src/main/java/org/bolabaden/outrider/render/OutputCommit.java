@@ -11,8 +11,8 @@ import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * Writes candidates beside their outputs, checks them together, and moves them into place. A refused candidate leaves
- * no file there.
+ * Writes newly rendered texts to temporary files beside the proxies' files, checks them together, and moves them into
+ * place. A refused text leaves no file there.
  *
  * @param stopped true when Outrider is stopping; then no check's result counts
  */

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The facts that Outrider remembers about an output. A write is recorded before it happens, so that a crash in between
- * does not make Outrider's own file look foreign.
+ * The facts that Outrider remembers about a rendered file, to tell its own content from a user's edit and to know
+ * whether a reload is due. A write is recorded before it happens, so that a crash in between does not make Outrider's
+ * own file look foreign.
  *
  * @param written the fingerprint of the last content that Outrider wrote; empty if none is known
  * @param writing the fingerprint of the content that is about to be written
@@ -50,8 +51,8 @@ record OutputRecord(
     }
 
     /**
-     * Returns the record after the file was read. If the file has the announced content, a write that a crash cut off
-     * did take place.
+     * Returns the record updated by the file's present content. If that is what Outrider was about to write before a
+     * crash, the write did take place and is recorded as done.
      */
     OutputRecord seen(FileContent file) {
         Optional<String> fingerprint = Optional.of(file.fingerprint());
@@ -82,7 +83,9 @@ record OutputRecord(
                 Optional.of(next.fingerprint()), Optional.empty(), Optional.of(next.structure()), live, now, history);
     }
 
-    /** Returns the record after an entry of the history was put back into the file. */
+    /**
+     * Returns what Outrider remembers about a rendered file after it has restored an earlier version from the history.
+     */
     OutputRecord putBack(HistoryEntry entry, Instant now) {
         return new OutputRecord(
                 Optional.of(entry.fingerprint()), Optional.empty(), entry.structure(), live, now, history);

@@ -5,7 +5,7 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * The result of a round for one output.
+ * The result of one attempt to bring a rendered file up to date.
  *
  * @param state the output's new state
  * @param reason one line that explains the state; empty if none is needed

@@ -18,7 +18,8 @@ import org.bolabaden.outrider.secret.SecretFile;
 final class OutputSecrets {
     // The start of a matcher whose value may be a key that passes a login.
     private static final Pattern ASKS_FOR_VALUE = Pattern.compile("\\b(Header|Query)(Regexp)?\\(`[A-Za-z0-9_-]+`,");
-    // Only the running sidecar knows the hop's key, so lint looks for the header that carries it.
+    // Only the running sidecar knows the secret that Traefik sends to HAProxy for a hop, so lint looks for the header
+    // that carries it.
     private static final List<String> OF_HOP = List.of("X-Outrider-To:", "req.fhdr(x-outrider-to)");
 
     private OutputSecrets() {}

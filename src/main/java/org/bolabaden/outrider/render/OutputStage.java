@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * changed. {@link RenderSchedule} decides when.
  */
 public final class OutputStage implements Stage, CauseSource {
-    // A round may be long: each of the user's commands has half a minute, and so has the proof of a reload.
+    // After this long, an update of the files counts as stuck. Each of the user's commands may take half a minute, and
+    // so may confirming a reload.
     private static final Duration LONGEST_ROUND = Duration.ofMinutes(5);
     private static final Duration FOR_THE_ROUND = Duration.ofSeconds(3);
     private static final Duration WITHOUT_COMMANDS = Duration.ofSeconds(1);
@@ -103,13 +104,16 @@ public final class OutputStage implements Stage, CauseSource {
         });
     }
 
-    /** Asks for a round at once, after a change that no plan shows, such as an edited template. Never blocks. */
+    /**
+     * Asks for the files to be rendered at once, after a change that no plan shows, such as an edited template. Never
+     * blocks.
+     */
     public void look() {
         locked(() -> pace = pace.at(System.nanoTime()));
     }
 
     /**
-     * Runs a round at once, and returns the outputs' statuses after it.
+     * Brings the rendered files up to date at once, and returns their statuses.
      *
      * @param force true to overwrite files that a user has edited
      */
@@ -214,7 +218,10 @@ public final class OutputStage implements Stage, CauseSource {
         }
     }
 
-    /** Reports a bug in a round. The written files stay, and the next round runs as usual. */
+    /**
+     * Reports a bug that broke off an update of the rendered files. The files already written stay, and the next update
+     * runs as usual.
+     */
     private void onFault(Throwable fault) {
         String at = outputs.inProgress().map(output -> output + ": ").orElse("");
         events.emit(Event.error("outputs_fault").reason(at + fault));

@@ -66,7 +66,10 @@ public final class OutputStore {
         return texts;
     }
 
-    /** Returns the record of an output. */
+    /**
+     * Returns what Outrider remembers about a rendered file: what it last wrote, what the proxy has loaded, and earlier
+     * versions.
+     */
     OutputRecord record(Path output) {
         OutputRecord mine = unsaved.get(output);
         if (mine != null) {
@@ -83,13 +86,19 @@ public final class OutputStore {
         }
     }
 
-    /** Returns true if this user may not read the output's record, so that nothing is known about the output. */
+    /**
+     * Returns true if this user may not read the saved state of a rendered file, so that it is not known what Outrider
+     * wrote there.
+     */
     boolean isClosed(Path output) {
         Path record = home(output).resolve("record.json");
         return !Files.isReadable(record) && !Files.notExists(record);
     }
 
-    /** Saves an output's record. If the disk refuses, the record is kept in memory. */
+    /**
+     * Saves what Outrider remembers about a rendered file, so that it can tell its own content from a user's edit after
+     * a restart. If the write fails, the record is kept in memory.
+     */
     void save(Path output, OutputRecord record) {
         Path home = home(output);
         try {
@@ -105,8 +114,8 @@ public final class OutputStore {
     }
 
     /**
-     * Deletes an outdated record. With it the next process would take Outrider's own file for a foreign edit; without a
-     * record it adopts the file.
+     * Deletes a record.json that could not be updated. With the outdated record, the next process would take Outrider's
+     * own file for a user's edit. Without a record, it adopts the file.
      */
     private void forget(Path outdated) {
         try {

@@ -248,7 +248,8 @@ public final class Outputs implements AutoCloseable {
         boolean remembered = before.written().equals(Optional.of(rendered.fingerprint()))
                 && before.writing().isEmpty();
         OutputRecord after = remembered ? before : before.wrote(rendered, clock.instant());
-        // A file that was already right before Outrider had a record of it counts as loaded by its proxy.
+        // If Outrider has no saved state for the file and it already has the right text, assume that the proxy has
+        // loaded it.
         return new WrittenOutput(
                 rendered,
                 before,

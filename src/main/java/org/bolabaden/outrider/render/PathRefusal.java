@@ -4,8 +4,9 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 
 /**
- * The routers that stand between a guarded path's own routers and all labels. They refuse what the path's own routers
- * leave: other spellings of the path, other entry points, and all of it while Traefik has dropped these routers.
+ * The Traefik routers that keep requests for a guarded path from reaching a container's router. They rank just below
+ * the path's own routers, and refuse what those do not take: other spellings of the path, requests at other entry
+ * points, and all its requests while Traefik has dropped those routers.
  *
  * @param rule free text, quote it
  * @param entryPoints if empty, the default entry points, which then are all of them

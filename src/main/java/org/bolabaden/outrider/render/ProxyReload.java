@@ -181,7 +181,8 @@ record ProxyReload(
     private void failed(WrittenOutput output, String reason) {
         RenderedOutput rendered = output.rendered();
         Optional<Path> copy = store.reject(rendered);
-        // A file that needed no reload is not to blame for the failure, so it may be written alone.
+        // A file that needed no reload did not cause the failure. So only this exact text has to wait for a retry, and
+        // another text may be written at once.
         String what = output.needsReload() ? attempt(rendered) : OutputCommit.attempt(rendered);
         retries.failed(rendered.output(), what, clock.instant());
         String undone;

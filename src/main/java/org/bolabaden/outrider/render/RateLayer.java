@@ -44,8 +44,9 @@ public record RateLayer(
                         service.name() + ":counted", "HostRegexp(`^.*`)", 1, rest, false, true)
                 .byRequest(service, planned)
                 .toList();
-        // The direct host is left out at the priority of patterns, where another service's pattern could take it. It is
-        // matched by HostRegexp, so that it stays out of the certificate.
+        // The parent router also takes the service's per-node host name (directHost), unless it has the low priority of
+        // wildcard hosts, where another service's wildcard could win. HostRegexp keeps that name out of the
+        // certificate.
         String direct = directHost.isEmpty() || first.rank() <= ServiceRouter.OF_PATTERNS
                 ? ""
                 : TraefikRules.like(new HostPattern(directHost));

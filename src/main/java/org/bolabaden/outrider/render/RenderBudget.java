@@ -65,12 +65,18 @@ final class RenderBudget {
         }
     }
 
-    /** Begins a text at this place, whose size is added to that of the texts that were begun before. */
+    /**
+     * Creates the buffer for a template section's text. It counts towards the size limit on top of the text rendered so
+     * far.
+     */
     RenderedText text(Origin at) {
         return new RenderedText(this, at, held);
     }
 
-    /** Begins the whole output's text, whose size replaces all that was counted before. */
+    /**
+     * Creates the buffer for the whole file's text. The size is counted from zero again, since this text takes in those
+     * of the sections.
+     */
     RenderedText whole(Origin at) {
         return new RenderedText(this, at, 0);
     }

@@ -19,7 +19,10 @@ record RenderedOutput(Template template, String text, String fingerprint, String
         return Proxy.of(template);
     }
 
-    /** Returns the fingerprint that the proxy must have loaded for this text to be live. */
+    /**
+     * Returns the hash that is compared to tell whether the proxy has loaded this text. For HAProxy it leaves out what
+     * the runtime socket can change.
+     */
     String mark() {
         return switch (proxy()) {
             case HAPROXY -> structure;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param tlsOptions the entry point's TLS options, which its routers repeat; empty if there are none
  * @param layers takes the place of {@code own} for a rate limit; null if there is one layer
  * @param refusal keeps labels from its guarded paths; null if it has none
- * @param twinEntryPoint where each router has a twin with TLS; empty if there are no twins
+ * @param twinEntryPoint the entry point at which each router has a copy with TLS; empty if there are no copies
  */
 @RegisterForReflection
 public record RoutersModel(
@@ -42,7 +42,10 @@ public record RoutersModel(
         return layers == null ? own : layers.parents();
     }
 
-    /** What is added to a router's name: nothing for the router itself, and a suffix for its twin if it has one. */
+    /**
+     * The suffixes of a router's names: an empty one for the router itself, and another for its copy with TLS, if it
+     * has one.
+     */
     public List<String> suffixes() {
         return twinEntryPoint.isEmpty() ? List.of("") : List.of("", ":https");
     }

@@ -177,14 +177,15 @@ public record ServiceModel(
     }
 
     ServiceModel structure() {
-        // Servers behind an edge are part of the structure, since they may need a backend of their own for their Host
-        // header.
+        // Keep the servers whose change needs a reload of HAProxy. A server behind another node's edge is among them,
+        // since it may need a backend of its own for its Host header.
         List<ServerModel> fixed = new ArrayList<>(servers.stream()
                 .filter(server -> !server.url().isEmpty() || server.tls() || site.hasFixedServers())
                 .map(ServerModel::structure)
                 .toList());
         if (!fixed.isEmpty() && !direct().isEmpty()) {
-            // A placeholder stands for the direct servers: the backends' names depend only on whether there is one.
+            // One placeholder stands for all servers that are reached at host and port. The names of HAProxy's backends
+            // depend only on whether there is such a server.
             fixed.add(ServerModel.ANY);
         }
         return with(fixed, new PoolModel("", true, List.of()), null, notBound);

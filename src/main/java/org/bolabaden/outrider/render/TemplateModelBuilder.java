@@ -70,7 +70,7 @@ public final class TemplateModelBuilder {
         Map<List<Object>, TemplateModel> made =
                 kept.made.of(List.of(settings, registryVersion, plan, routers), ConcurrentHashMap::new);
         if (made.size() > settings.templates().size()) {
-            // Some were made with logins that have been edited since.
+            // More cached models than templates means that some were made from login files that have changed since.
             made.clear();
         }
         return template -> {
@@ -260,9 +260,9 @@ public final class TemplateModelBuilder {
     }
 
     /**
-     * Returns true if the service may get a direct host name. A second name would bypass a service that has some of its
-     * paths, and everything that goes by the host: TLS options, and the rules of an authentication server. A sticky
-     * service has no local pool.
+     * Returns true if the service may get a second host name that leads to this node's backends alone. Such a name
+     * would bypass another service that serves some paths of the same host. It would also bypass what depends on the
+     * host name: TLS options, and a login server's rules. A sticky service has no pool of local backends to lead to.
      */
     private boolean mayBeAskedDirectly(Service service) {
         Site site = service.site();

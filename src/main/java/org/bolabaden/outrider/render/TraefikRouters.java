@@ -21,7 +21,7 @@ import org.bolabaden.outrider.registry.TraefikVersion;
  * @param services the plan for each service, by name; a missing service has no user's router beside it
  * @param guarded tells whether a router of the user's guards a host
  * @param entryPoints all entry points, if a router that names none would not listen at all of them; else none
- * @param twins for each service whose routers need twins with TLS, the entry point of these
+ * @param twins for each service whose routers need copies with TLS, the entry point of these
  */
 public record TraefikRouters(
         Optional<TraefikVersion> version,

@@ -23,7 +23,10 @@ public final class TraefikRules {
     private static final String DOTS = "PathRegexp(`(?i)" + SLASH + "[.]{1,2}(/|%2f|;|$)`)";
 
     private final Map<HostPattern, List<HostClaim>> withPaths = new HashMap<>();
-    /** The claims that a pattern's rule may have to exclude. Any other name comes before a pattern by its priority. */
+    /**
+     * The hosts and paths that the rule for a wildcard host may have to exclude. All other hosts win over a wildcard by
+     * their routers' priority.
+     */
     private final List<HostClaim> beforePatterns = new ArrayList<>();
 
     /** Indexes the hosts and paths that these services claim. */
@@ -39,7 +42,8 @@ public final class TraefikRules {
         if (!claim.path().isEmpty()) {
             withPaths.computeIfAbsent(claim.host(), none -> new ArrayList<>()).add(claim);
         }
-        // The names of a service with a rate limit may share the router of its patterns, and so their priority.
+        // With a rate limit, a service's exact hosts may share the low-priority router of its wildcard hosts. Other
+        // wildcards must then exclude them.
         if (claim.host().isWild() || claim.isGuarded() || sharesOneRate(claim.service())) {
             beforePatterns.add(claim);
         }
@@ -68,8 +72,9 @@ public final class TraefikRules {
     }
 
     /**
-     * Returns the rule for the requests that no label may get: those for the service's paths at its host names, in each
-     * spelling that a backend may read as such a path. Empty if it has no paths at a host name.
+     * Returns the rule for the requests that must not reach a router from a container's labels: those for the service's
+     * paths at its host names, in each spelling that a backend may read as such a path. Empty if it has no paths at a
+     * host name.
      */
     String ofGuardedPaths(Service service) {
         return HostClaim.of(service).stream()

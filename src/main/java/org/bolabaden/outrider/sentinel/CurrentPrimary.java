@@ -47,7 +47,10 @@ record CurrentPrimary(
         return new CurrentPrimary(Optional.of(primary), epoch, since, byVotes, proof, Map.of());
     }
 
-    /** The offered server is the primary from now on, and the present one is stale. */
+    /**
+     * Returns the state after a change of primary. The former primary is remembered as stale, since it lacks the later
+     * writes.
+     */
     CurrentPrimary replaced(FailoverDecision.Offer offer, Instant now) {
         Map<Endpoint, Epoch> former = staleWithPresent();
         former.remove(offer.primary());

@@ -61,7 +61,8 @@ record CutOffWatch(ReplicaAcks acks, MajorityContact sentinels, boolean healthy,
         boolean silent = !asked.isBefore(sentinels.last().plus(PATIENT));
         boolean stillHealthy = next.acknowledged() > acks.acknowledged() ? !silent : healthy;
         if (cut.isPresent()) {
-            // An acknowledgement from before the cut can arrive when the network returns. It proves nothing.
+            // The cut ends only when a replica has acknowledged all writes up to the time it was noticed. An older
+            // acknowledgement, which can arrive when the network returns, proves nothing.
             Cut present = new Cut(cut.get().since(), Math.min(cut.get().written(), offsets.written()));
             boolean over = offsets.acknowledged() >= present.written();
             return new CutOffWatch(next, sentinels, false, Optional.of(present).filter(any -> !over));

@@ -58,7 +58,8 @@ final class DataLossWatch {
         }
         long had = before.info().keys();
         long has = after.info().keys();
-        // Keys expire and clients write meanwhile, so the counts are seldom equal, and seldom 0.
+        // Losing half of the keys counts as data loss. Keys expire and clients write meanwhile, so the count is seldom
+        // unchanged after a harmless restart, and seldom 0 after a loss.
         if (had > 0 && has <= had / 2) {
             DataLoss loss = new DataLoss(service, after.primary(), now, had, has);
             losses.put(service, loss);

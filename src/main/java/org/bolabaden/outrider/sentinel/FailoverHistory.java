@@ -20,8 +20,8 @@ record FailoverHistory(List<Failover> past, Optional<Failover> current) {
     static final FailoverHistory NONE = new FailoverHistory(List.of(), Optional.empty());
 
     private static final int KEPT = 20;
-    // A sign of a failover this long after an offer starts a new failover, although Sentinel's own failover-timeout is
-    // 3 minutes by default.
+    // A sign of a failover this long after a new primary was put in use is recorded as a new failover, although
+    // Sentinel's own failover-timeout is 3 minutes by default.
     private static final Duration SETTLED = Duration.ofSeconds(5);
 
     FailoverHistory {

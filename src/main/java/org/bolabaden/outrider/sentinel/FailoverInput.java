@@ -153,7 +153,7 @@ record FailoverInput(
                 || (failingOver() && !settled());
     }
 
-    /** Whether the backend has said nothing for so long that it will not say anything soon. */
+    /** Returns true if the Redis server has not answered ROLE for so long that it counts as gone. */
     boolean gone(Endpoint backend) {
         return roles.silent(backend, OUTLIER);
     }

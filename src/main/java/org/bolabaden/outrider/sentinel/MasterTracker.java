@@ -129,7 +129,8 @@ record MasterTracker(
         if (cutOff.urgent(reports.at())) {
             return true;
         }
-        // Without a majority no other primary is proven, however long that lasts.
+        // Asking the servers more often is useless while no majority of the Sentinels is heard, since no new primary
+        // can be confirmed then.
         return now.quorate()
                 && (now.troubled()
                         || standing.primary().isEmpty()

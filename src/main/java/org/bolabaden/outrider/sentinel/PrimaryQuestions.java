@@ -14,7 +14,7 @@ import org.bolabaden.outrider.redis.Reply;
 final class PrimaryQuestions {
     private static final Duration ANSWER = Duration.ofMillis(500);
     private static final Duration SETTINGS_EVERY = Duration.ofMinutes(1);
-    // The count of keys before a restart is at most this old.
+    // INFO is asked this often, so that a recent count of keys is at hand to detect data loss after a restart.
     private static final Duration INFO_EVERY = Duration.ofSeconds(2);
 
     private final RedisConnection link;

@@ -286,8 +286,9 @@ public final class PrimaryStage implements Stage {
     }
 
     /**
-     * Whether the service needs a tick to see time pass. On a busy machine a tick can overtake a signal of the event
-     * loop. That looks like a clock that was set back, and each wait for a silent server would start again.
+     * Returns true if no Sentinel or Redis server has reported on the service lately, so that its timeouts need a
+     * timer's tick. Other services get none: on a busy machine a tick can overtake a report, which looks like a clock
+     * that was set back and restarts each wait for a silent server.
      */
     private boolean isQuiet(ServiceName service) {
         Long last = heardAt.get(service);

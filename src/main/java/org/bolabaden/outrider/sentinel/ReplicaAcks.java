@@ -25,8 +25,8 @@ record ReplicaAcks(
 
     // The primary is asked every 200 ms, so the fifth answer after an acknowledgement normally shows the next one.
     private static final Duration DUE = Duration.ofMillis(900);
-    // Five answers must show the acknowledgement overdue. They come 25 ms apart only once the Sentinels have been asked
-    // too, so a busy machine that asks late also decides late.
+    // This many answers to ROLE must show that the replicas' acknowledgement is overdue. The primary is asked every 25
+    // ms only once the Sentinels have been asked too, so a busy machine that asks them late also decides late.
     private static final int ENOUGH = 5;
 
     ReplicaAcks after(RedisRole.Offsets offsets, Instant at) {

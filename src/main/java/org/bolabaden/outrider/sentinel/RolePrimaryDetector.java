@@ -20,7 +20,8 @@ import org.bolabaden.outrider.registry.Endpoint;
 record RolePrimaryDetector(
         TrackedMaster followed, CurrentPrimary standing, Roles roles, Set<BackendId> serving, FailoverHistory timeline)
         implements PrimaryDetector {
-    // A primary may be silent for three questions at the slow pace; a restart of Redis that loads no data is shorter.
+    // A primary keeps its role through this much silence, three ROLE requests a second apart. A restart of Redis that
+    // loads no data is shorter.
     static final Duration SILENT = Duration.ofSeconds(3);
 
     RolePrimaryDetector {

@@ -131,7 +131,8 @@ final class RoleSession {
         }
         role.ifPresent(said -> listener.answered(this, said, asked));
         askForFacts();
-        // The primary's questions keep a time of their own: ReplicaAcks counts on 200 ms or more between them.
+        // Requests to the primary are not aligned with the other timers, because ReplicaAcks relies on at least 200 ms
+        // between them.
         wake(urgent ? URGENT : offered ? OFFERED : Duration.ofMillis(Cadence.millisToNext(CALM)));
     }
 

@@ -58,7 +58,10 @@ record Roles(Map<Endpoint, Answer> answers, Instant listening, Instant at) {
                 : new Roles(inTime.answers, inTime.listening, signal.at());
     }
 
-    /** Shifts the answers' times by a tiny step. After a real break their age is unknown, so they are all dropped. */
+    /**
+     * Adjusts the ROLE answers to a jump in time. A tiny step back only shifts their times. After any other jump their
+     * age is unknown, so all are dropped.
+     */
     private Roles shifted(Duration step) {
         if (step.isZero()) {
             return this;

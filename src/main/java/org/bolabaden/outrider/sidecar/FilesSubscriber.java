@@ -8,7 +8,10 @@ import org.bolabaden.outrider.render.OutputStage;
 import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
-/** Subscribes the applier that renders files to the plans. It keeps the latest one for its own thread. */
+/**
+ * Hands each new plan to the stage that renders the proxies' files. That stage works on the latest plan on its own
+ * thread.
+ */
 @ApplicationScoped
 class FilesSubscriber {
     private final Stages stages;

@@ -5,7 +5,10 @@ import org.bolabaden.outrider.plan.PlanUpdate;
 import org.bolabaden.outrider.stages.Stages;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
-/** Subscribes the applier of HAProxy's runtime socket to the plans. It keeps the latest one for its own thread. */
+/**
+ * Hands each new plan to the stage that updates HAProxy over its runtime socket. That stage works on the latest plan on
+ * its own thread.
+ */
 @ApplicationScoped
 class HaproxySubscriber {
     private final Stages stages;

@@ -66,7 +66,10 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
 @ApplicationScoped
 class SidecarWiring {
     private final Stages stages;
-    /** In the order of starting. They stop in reverse, so each stage comes after those that it needs until it stops. */
+    /**
+     * All stages, in the order in which they start. They stop in reverse, so each stage comes after those that it needs
+     * until it stops.
+     */
     private final List<Stage> all = new ArrayList<>();
 
     private final Notifications notifications;

@@ -49,7 +49,7 @@ class StageLoop {
                 .setEventLoopPoolSize(1)
                 .setWorkerPoolSize(WORKERS)
                 .setInternalBlockingPoolSize(INTERNAL)
-                // ThreadWatchdog reports blocked threads, so Vert.x hardly needs to look.
+                // ThreadWatchdog reports blocked threads, so Vert.x' own check for them runs only once an hour.
                 .setBlockedThreadCheckInterval(1)
                 .setBlockedThreadCheckIntervalUnit(TimeUnit.HOURS)
                 .setFileSystemOptions(

@@ -50,7 +50,7 @@ final class OutputCauses {
                 output.since()));
     }
 
-    /** The cause for a fault of discovery's look at Traefik's API. */
+    /** Returns the status entry, with its remedy, that says why discovery cannot read Traefik's API. */
     static Cause ofDiscovery(String fault, Instant now) {
         String next = "Set discovery.traefik in watcher.yaml to an address at which Traefik's API answers.";
         if (fault.contains(RunningTraefik.ROUTER_NOT_WRITTEN)) {

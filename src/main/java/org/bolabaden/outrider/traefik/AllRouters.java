@@ -15,8 +15,8 @@ import org.bolabaden.outrider.traefik.model.Router;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all HTTP routers of the running Traefik, Outrider's own included, for another thread than the poller's. The poller owns the
- * connection to the API, so it does the reading at the end of a turn.
+ * Lets another thread get all HTTP routers of the running Traefik, Outrider's own included. {@link TraefikPoller} owns
+ * the connection to the API, so its thread reads them at the end of a poll.
  */
 public final class AllRouters {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

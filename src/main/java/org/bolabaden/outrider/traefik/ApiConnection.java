@@ -129,7 +129,10 @@ final class ApiConnection implements AutoCloseable {
         }
     }
 
-    /** No request, and so no password, is sent before the handshake has shown the router's own TLS options. */
+    /**
+     * Makes the TLS handshake, and checks by the negotiated protocol (ALPN) that Outrider's own router answers. The
+     * password is therefore not sent to a server that lacks this router.
+     */
     private Socket handshake(Socket plain) throws IOException {
         SSLSocket secure =
                 (SSLSocket) tls.createSocket(plain, key.host(), way.entryPoint().getPort(), true);
@@ -140,8 +143,8 @@ final class ApiConnection implements AutoCloseable {
         try {
             secure.startHandshake();
         } catch (SSLException refused) {
-            // Docker's proxy accepts a connection and ends it while the container is down. Traefik answers with an
-            // alert.
+            // Tell a stopped Traefik from one without the router. While the container is down, Docker's port proxy
+            // accepts the connection and then ends it. A running Traefik refuses with a TLS alert.
             if (refused.getCause() instanceof IOException) {
                 throw new SocketException("the connection ended during the handshake");
             }

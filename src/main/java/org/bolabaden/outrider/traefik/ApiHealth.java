@@ -57,14 +57,14 @@ final class ApiHealth {
         answered();
     }
 
-    /** Notes that a server answers, whether or not the answer is of use. */
+    /** Records that a server answers at the address of Traefik's API, even if the answer is of no use. */
     void answered() {
         unanswered = 0;
         silence = Optional.empty();
         downReport.ends(() -> Event.info("traefik_up").reason("Traefik answers again"));
     }
 
-    /** Notes that no server answers. */
+    /** Records that no server answers at the address of Traefik's API. */
     void unanswered(String where) {
         if (++unanswered >= REPORTED_AT) {
             String why = "it does not answer (" + where + ")";

@@ -97,7 +97,10 @@ final class ApiRouter {
         ignoredSince = Optional.empty();
     }
 
-    /** Notes that Traefik is absent. It may come back with other entry points, so guesses that all failed are tried again. */
+    /**
+     * Records that Traefik is not running. It may come back with other entry points, so if all guessed entry point
+     * names have failed, the guessing starts again.
+     */
     void absent() {
         notIgnored();
         attempt = attempt > USUAL_ENTRY_POINTS.size() + 1 ? 1 : attempt;

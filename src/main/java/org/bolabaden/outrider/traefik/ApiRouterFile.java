@@ -22,7 +22,10 @@ final class ApiRouterFile {
     /** The protocol that these TLS options prefer. Traefik serves it as HTTP/1.1, and the handshake shows that it has read the file. */
     static final String ALPN = "http/1.0";
 
-    /** The status of a Traefik whose API is switched off: a second router then takes the host to {@code noop@internal}. */
+    /**
+     * The HTTP status that shows that Traefik's API is switched off. A fallback router then sends the request to {@code
+     * noop@internal}, which answers with it.
+     */
     static final int API_OFF = 418;
 
     /**

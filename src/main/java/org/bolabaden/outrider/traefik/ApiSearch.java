@@ -128,8 +128,8 @@ final class ApiSearch {
             return read;
         } catch (IOException failed) {
             api.disconnect();
-            // After a failure, the way through Outrider's own router is searched anew, at the pace that the failure
-            // allows.
+            // Forget a failed connection through Outrider's own router. OwnWayToApi then searches for a new one, and
+            // pauses after a refusal.
             answering = answering.filter(last -> !last.isOwnRouter());
             throw failed;
         }

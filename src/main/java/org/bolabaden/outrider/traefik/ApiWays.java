@@ -12,7 +12,8 @@ import org.bolabaden.outrider.registry.MachineAddresses;
 import org.bolabaden.outrider.traefik.ApiConnection.Way;
 
 /**
- * The ways from this machine to the entry points of its own Traefik. None leads to another machine.
+ * The source and destination addresses to try when connecting to the entry points of this machine's Traefik. None leads
+ * to another machine.
  *
  * @param addresses this machine's, without link-local ones, which come and go with each container
  * @param direct one way to each entry point; the first leads to the one for visitors
@@ -20,7 +21,7 @@ import org.bolabaden.outrider.traefik.ApiConnection.Way;
 record ApiWays(List<InetAddress> addresses, List<Way> direct) {
     private static final int HTTPS = 443;
     private static final int HTTP = 80;
-    // Each source address that is tried costs a refused request, which a ban list may count.
+    // Only a few source addresses are tried, since each may cause a refused request, which a ban list may count.
     private static final int MOST_SOURCES = 6;
 
     /**

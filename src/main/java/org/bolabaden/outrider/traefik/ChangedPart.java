@@ -65,8 +65,8 @@ final class ChangedPart {
     }
 
     /**
-     * Splits the text into that of the wanted owners and that of the others. An empty section is a fault, so the first
-     * owner of each section counts as wanted.
+     * Splits the file's text into the definitions of the wanted services (key true) and all others (key false). An
+     * empty section would fail the check, so the first service of each section counts as wanted.
      */
     private static Map<Boolean, String> parts(List<Piece> pieces, Predicate<String> wanted) {
         Set<String> first = new HashSet<>();

@@ -12,14 +12,15 @@ import org.bolabaden.outrider.traefik.model.TlsOptions;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
- * What Traefik's entry points mean for Outrider's routers. A router with {@code tls} of its own gets nothing of its entry point's
- * {@code http.tls}, so Outrider's routers have to repeat the options that ask for a client certificate.
+ * What Traefik's entry points mean for Outrider's routers. A router with {@code tls} of its own gets nothing of its
+ * entry point's {@code http.tls}, so Outrider's routers have to repeat the options that ask for a client certificate.
  *
  * @param options the TLS options of {@code traefik.https_entrypoint}, as written; empty if it has none or is not known
  * @param unknownKeys the keys of that entry point's {@code http.tls} that Outrider does not know
  * @param harmless the full names of the TLS options that certainly ask for no client certificate
  * @param names all entry points, if a router that names none would not listen at all of them; else none
- * @param door where Outrider's routers need twins with TLS; empty if they need none, or if that is not known
+ * @param door the entry point at which each of Outrider's routers needs a copy with TLS; empty if they need none, or if
+ *     that is not known
  */
 record Entrances(
         Optional<String> options,

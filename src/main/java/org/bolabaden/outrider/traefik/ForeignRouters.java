@@ -72,7 +72,8 @@ final class ForeignRouters {
                 .flatMap(passage ->
                         IntStream.rangeClosed(1, passage.routers().size()).mapToObj(depth -> upTo(depth, passage)))
                 .forEach(router -> routers.merge(router.name(), router, ForeignRouters::both));
-        // A child whose parent is at a provider that is not seen may still name the hosts that it protects.
+        // Add the child routers whose parent is at a provider that Outrider cannot see. Their own rules may still name
+        // the hosts that they guard.
         config.http().routers().values().stream()
                 .filter(child -> !config.http().routers().keySet().containsAll(child.parentRefs()))
                 .flatMap(child -> resolver.passages(child, "").stream())
@@ -82,7 +83,7 @@ final class ForeignRouters {
         return List.copyOf(routers.values());
     }
 
-    /** Flattens the first {@code depth} routers of a passage into one router. */
+    /** Merges the first {@code depth} routers of a chain of parent and child routers into one router. */
     private ForeignRouter upTo(int depth, Passage passage) {
         List<Router> routers = passage.routers().subList(0, depth);
         List<String> names = routers.stream().map(Router::name).toList();
@@ -122,7 +123,10 @@ final class ForeignRouters {
         return element.unknownKeys().stream().map(key -> ForeignRouter.UNKNOWN_KEY + key + " in " + element.name());
     }
 
-    /** Returns true if Outrider's routers would offer the router's hosts at a further entry point, which lacks this middleware. */
+    /**
+     * Returns true if visitors could bypass this entry point's middleware through Outrider's routers. That is so if
+     * these listen at an entry point that lacks the middleware, and at which the user's router does not listen.
+     */
     private boolean isBypassedByOurs(Step step, Router root) {
         return ours.stream()
                 .filter(entryPoint ->

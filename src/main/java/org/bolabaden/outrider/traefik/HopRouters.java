@@ -10,7 +10,8 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.render.Quoting;
 
 /**
- * The routers by which nodes prove their ways to each other, in a file of their own beside the rendered one.
+ * The Traefik routers with which nodes test their connections to each other, in a file of their own beside the rendered
+ * one.
  *
  * <p>They are TCP routers, because a login or an address list at the entry point would answer before any HTTP router. A
  * connection that {@code :hop:proof} takes is closed without an answer, and one that it does not take gets Traefik's

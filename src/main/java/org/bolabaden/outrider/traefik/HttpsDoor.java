@@ -12,11 +12,12 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 /**
  * Traefik's entry point for HTTPS, if watcher.yaml names no entry point and this one leaves TLS to its routers.
  *
- * <p>Outrider's routers then take only plain HTTP there, so each of them gets a twin with {@code tls: {}}. A twin opens no new door: it has
- * the same rule, priority and middlewares, at an entry point where the first router listens already. An entry point with {@code http.tls}
- * gets no twins, since they would lose its options.
+ * <p>Outrider's routers then take only plain HTTP there, so each of them gets a copy with {@code tls: {}}. The copy
+ * exposes nothing new: it has the same rule, priority and middlewares, at an entry point where the first router listens
+ * already. An entry point with {@code http.tls} gets no copies, since they would lose its options.
  *
- * @param tcpRouters the user's at that entry point. A twin would take their connections, and skip a client certificate behind them.
+ * @param tcpRouters the user's TCP routers at that entry point. A copy would take their connections, and skip a client
+ *     certificate behind them.
  */
 record HttpsDoor(String entryPoint, List<Router> tcpRouters) {
     private static final int HTTPS = 443;
@@ -31,7 +32,7 @@ record HttpsDoor(String entryPoint, List<Router> tcpRouters) {
                 .map(one -> new HttpsDoor(one.name(), tcpRouters(config, one.name())));
     }
 
-    /** Returns true if the settings name neither entry point. */
+    /** Returns true if watcher.yaml names neither the HTTP nor the HTTPS entry point. */
     static boolean isUnnamed(NodeSettings.Traefik settings) {
         return settings.httpsEntryPoint().isEmpty() && settings.httpEntryPoint().isEmpty();
     }

@@ -12,15 +12,18 @@ import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * Looks for the {@link HttpsDoor} of a Traefik that has certificates, while watcher.yaml names neither an entry point nor a way to the API.
- * It finds the API as discovery does. The user did not ask for that, so a failure is no fault, and the answer counts only if it shows such
- * a door. Not thread-safe.
+ * Looks for the {@link HttpsDoor} of a Traefik that has certificates, while watcher.yaml names neither an entry point
+ * nor a way to the API. It finds the API as discovery does. The user did not ask for that, so a failure is no fault,
+ * and the answer counts only if it shows an HTTPS entry point that leaves TLS to its routers. Not thread-safe.
  */
 final class HttpsDoorSearch {
     private final TraefikReader reader = new TraefikReader(new ApiHealth(event -> {}));
     private boolean pending;
 
-    /** Returns what the API shows if that has such a door, else the snapshot that was given. */
+    /**
+     * Returns a snapshot from Traefik's API if it shows an HTTPS entry point that leaves TLS to its routers. Otherwise
+     * returns the given snapshot.
+     */
     TraefikSnapshot complete(TraefikSnapshot known, Configuration now) {
         NodeSettings settings = now.settings();
         pending = false;

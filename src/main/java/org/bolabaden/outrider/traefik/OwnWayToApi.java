@@ -18,8 +18,8 @@ final class OwnWayToApi {
     // The pause after a refused request. A login or a ban list counts refusals, so they are not repeated every second.
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(15);
 
-    // A starting Traefik ends handshakes for a few polls. One that passes TLS through to a stopped container does so
-    // for good.
+    // A starting Traefik breaks off TLS handshakes for a few polls. After this many the router file is written anyway,
+    // since a Traefik that passes TLS through to a stopped container breaks them off for ever.
     private static final int STARTING_POLLS = 5;
 
     private final ApiKey key = ApiKey.random();
@@ -78,13 +78,13 @@ final class OwnWayToApi {
                 return found.get();
             }
         }
-        // The key for the access log is taken out again, because the next Traefik may be an earlier release that does
-        // not know it.
+        // Remove the setting that keeps the router out of the access log. Traefik may come back as an earlier release
+        // that does not know it.
         router.unlogged(false);
         IOException failure = judge(failures, ways, refused);
         unfinishedHandshakes = failures.getFirst() instanceof ConnectException ? 0 : unfinishedHandshakes + 1;
-        // A Traefik that starts beside a file that it may not read never starts its file provider. So the first file
-        // waits for Traefik.
+        // Write the router file only once Traefik runs. A Traefik that finds an unreadable file at its start never
+        // starts its file provider.
         if (!TraefikApi.isSilence(failure) || unfinishedHandshakes > STARTING_POLLS) {
             router.keep(rendered, settings, ways.addresses());
         }

@@ -14,12 +14,14 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.render.Quoting;
 
 /**
- * The routers that pass connections through to other nodes, in a file of their own beside the rendered one. Every Traefik 3 takes it.
+ * The routers that pass connections through to other nodes, in a file of their own beside the rendered one. Every
+ * Traefik 3 takes it.
  *
- * <p>The services ask for the PROXY protocol by a key that Traefik has warned of since 3.5.2. Its successor, in a servers transport, makes
- * an earlier Traefik drop its whole directory, and a transport without that successor switches the old key off.
+ * <p>The services ask for the PROXY protocol by a key that Traefik has warned of since 3.5.2. Its successor, in a
+ * servers transport, makes an earlier Traefik drop its whole directory, and a transport without that successor switches
+ * the old key off.
  *
- * @param proofs the entry points at which other nodes prove their way, by port
+ * @param proofs the entry points at which other nodes test their connection to this node, by port
  * @param mark a number by which Traefik's API shows that it has loaded this file
  * @param oldRules whether Traefik reads rules as Traefik 2 did
  */
@@ -67,7 +69,10 @@ public record PassedRouters(
         return false;
     }
 
-    /** Returns the mark of the file that Traefik has loaded; empty if it has loaded none. */
+    /**
+     * Returns the number that identifies the version of outrider-passed.yaml that Traefik has loaded; empty if it has
+     * loaded none.
+     */
     public static OptionalLong mark(TraefikApi api) throws IOException {
         return api.entries("tcp/services", api.pages("tcp/services", CLOSED)).stream()
                 .map(service -> service.path("name").asText())

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 final class PrometheusText {
     // A timestamp after the sample's value is ignored.
     private static final Pattern SAMPLE = Pattern.compile("([^{\\s]++)(?:\\{(.*)})?\\s*+(\\S++).*", Pattern.DOTALL);
-    // A label's name is tried at its first character alone; else a long word without a value would cost the square of
-    // its length.
+    // The lookbehind lets a match begin only at the start of a label's name. Without it, a long word without a value
+    // would take quadratic time.
     private static final Pattern LABEL =
             Pattern.compile("(?<![^\\s,=\"])([^\\s,=\"]++)\\s*+=\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\"");
     private static final Pattern ESCAPED = Pattern.compile("\\\\(.)");

@@ -294,7 +294,8 @@ final class RouterPlanner {
                 ? "has TLS options, which Traefik would drop for a second router; take that router away to have"
                         + " Outrider serve it"
                 : remedy(guard);
-        // The user's router lacks the guard that services.yaml has for these paths, so they are refused.
+        // If services.yaml guards some paths of the host, requests for them are refused, since the user's router lacks
+        // that guard.
         boolean refused = new RouterRanking(service, hosts(service), List.of(), existing, notes::add).guardsPaths();
         notes.add(new Note(
                 service.name().value(),

@@ -43,8 +43,8 @@ record RouterTls(ExistingTraefik around, Consumer<Note> notes) {
     }
 
     /**
-     * Returns true if the user has a router for every host. It would take the service's names if they had the low
-     * priority of its patterns.
+     * Returns true if the user has a catch-all router. It would take the requests for the service's exact host names if
+     * these shared the low-priority router of its wildcard hosts.
      */
     private boolean hasRouterForEveryHost() {
         return around.routers().stream()

@@ -236,7 +236,10 @@ public final class RunningTraefik implements TraefikBeside {
         known = Set.copyOf(notes);
     }
 
-    /** Services of services.yaml wait longer for the API: a router of theirs could bypass a login in labels. */
+    /**
+     * Waits a limited time for the first reading of Traefik. It waits longer if services.yaml has HTTP services, since
+     * their routers could bypass a login in a container's labels, which only the API shows.
+     */
     private void awaitFirstSnapshot(Collection<Service> services) {
         boolean mayBypass = services.stream()
                 .anyMatch(service ->

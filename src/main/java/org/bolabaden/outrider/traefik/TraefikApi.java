@@ -38,7 +38,10 @@ public final class TraefikApi {
     private final Optional<ApiConnection> own;
     private volatile @Nullable Overview overview;
 
-    /** It is asked for every second, and parsed only when it differs. */
+    /**
+     * The last answer of Traefik's overview API, raw and parsed. It is fetched every second, and parsed only if it has
+     * changed.
+     */
     private record Overview(TraefikHttp.Answer answer, JsonNode counts) {}
 
     TraefikApi(URI base, Optional<ApiConnection> own) {

@@ -82,7 +82,7 @@ record TraefikCounters(Map<String, OfService> services, Map<String, ResponseCoun
         return new TraefikCounters(counted, responses);
     }
 
-    /** The part of the page that {@link #read} goes by. It stays the same while no visitor comes. */
+    /** Returns the lines of Traefik's metrics that {@link #read} uses. They stay the same while no visitor comes. */
     static String relevant(String text) {
         return String.join("\n", PrometheusText.lines(text, WANTED));
     }

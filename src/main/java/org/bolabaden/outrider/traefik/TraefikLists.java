@@ -184,8 +184,8 @@ public final class TraefikLists {
                 entryPoints,
                 withoutOurs(routers),
                 services,
-                // Outrider has two hop middlewares for each name of another node, and no router of the user's passes
-                // them.
+                // Leave out Outrider's hop middlewares. There are two for each host name of another node, and no router
+                // of the user's uses them.
                 middlewares.stream()
                         .filter(one -> !one.path("name").asText().startsWith(":hop"))
                         .toList(),

@@ -92,7 +92,7 @@ public final class TraefikMetrics implements MetricsWriter.Source, Stage {
         long took = System.nanoTime() - began;
         quickest = Math.min(took, quickest + quickest / 8);
         if (last == null) {
-            // The failures of visitors are counted only from the first reading on.
+            // Retry soon at first, since visitors' failed requests are noticed only once the metrics have been read.
             return failures < REPORTED_AT ? SHORTEST_PAUSE : WITHOUT_VISITORS;
         }
         Duration shortest = responses().equals(before) ? WITHOUT_VISITORS : SHORTEST_PAUSE;

@@ -33,7 +33,8 @@ public final class TraefikPoller implements Stage {
     private static final Duration PACE = Duration.ofSeconds(1);
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(500);
     private static final Duration BETWEEN_READS = Duration.ofSeconds(10);
-    // A turn reads several lists of several pages, and each page has its own deadline.
+    // After this long, one poll counts as stuck. A poll reads several lists of several pages, and each page has its own
+    // deadline.
     private static final Duration LONGEST_TURN = Duration.ofMinutes(2);
 
     private final Supplier<Configuration> files;

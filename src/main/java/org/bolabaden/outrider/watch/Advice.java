@@ -2,7 +2,10 @@ package org.bolabaden.outrider.watch;
 
 import org.bolabaden.outrider.probe.FailureReason;
 
-/** What the checks of edges and ports say about a discovered name whose own check is due. */
+/**
+ * Says whether a discovered container needs a check request, going by the cheaper checks of its node's Traefik and of
+ * its ports.
+ */
 sealed interface Advice {
     Advice WELL = new Well();
     Advice GONE = new Gone();

@@ -9,10 +9,11 @@ import java.time.Instant;
  * @param phase in milliseconds, different on each node
  */
 record Beat(int phase) {
-    // The engine may start a check 17 ms early.
+    // The probe engine may start a check up to 17 ms early. This margin keeps the next check from being due at the same
+    // shared instant again.
     private static final long EARLY_MILLIS = 20;
 
-    /** The time from the start of a check to the next beat. */
+    /** Returns the time from the start of a check to the next instant at which all checks with that period are due. */
     Duration next(Duration period, Instant from) {
         long millis = period.toMillis();
         return Duration.ofMillis(

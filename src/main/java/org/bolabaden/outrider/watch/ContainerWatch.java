@@ -30,12 +30,13 @@ import org.bolabaden.outrider.registry.Stage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sits between the probe engine and the health tracker, and spares discovered containers their requests. Results of
- * checks from the registry's files pass straight through. Safe for use by several threads.
+ * Sits between the probe engine and the health tracker, and skips the check requests to discovered containers while
+ * cheaper checks show no change. Results of checks from the registry's files pass straight through. Safe for use by
+ * several threads.
  */
 public final class ContainerWatch implements ProbeListener, Stage {
-    // A result is repeated only every fifth interval, just to update latency and flap penalty; changes do not wait for
-    // it.
+    // While a container gets no check requests, its last result is reported again every fifth interval, to update
+    // latency and flap penalty. Changes are reported without that wait.
     private static final int RESTING_INTERVALS = 5;
 
     private final DiscoveryStage discovery;
@@ -125,7 +126,10 @@ public final class ContainerWatch implements ProbeListener, Stage {
         }
     }
 
-    /** Rechecks the names whose owner has started or stopped vouching for them, or has fallen silent. */
+    /**
+     * Checks a discovered host again when its owner starts or stops reporting the container as healthy, or falls
+     * silent.
+     */
     public synchronized void heard() {
         Map<NodeName, Set<String>> before = vouchedByNode;
         vouchedByNode = peers.get();

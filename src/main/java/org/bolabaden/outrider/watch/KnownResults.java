@@ -44,7 +44,10 @@ final class KnownResults {
                 health.last().map(ProbeResult::observed).orElse(PeerDetails.NOTHING));
     }
 
-    /** Repeats the last result with the time of the edge's check, since it proves nothing newer about the network. */
+    /**
+     * Repeats the container's last result without a request. It gets the time of the last check of its node's Traefik,
+     * since nothing newer is known about the network.
+     */
     private static Optional<ProbeResult> repeated(BackendHealth health, Sign way, Instant now) {
         if (health.certificateExpiry().filter(now::isAfter).isPresent()) {
             return Optional.empty();

@@ -12,7 +12,8 @@ record Looks(ProbeEngine engine, NodeSettings.HealthChecks settings) {
     private static final Duration APART = Duration.ofMillis(20);
 
     /**
-     * Checks names that seem to have failed. Twins get all the checks for a verdict at once; the other names follow.
+     * Checks discovered containers that seem to have failed. If only a few of them have a twin that could take over,
+     * those get all the checks for a verdict at once. The others are checked soon.
      */
     void suspect(List<WatchedBackend> names) {
         List<WatchedBackend> twins = names.stream().filter(WatchedBackend::twin).toList();

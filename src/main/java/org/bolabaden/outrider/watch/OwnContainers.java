@@ -95,7 +95,7 @@ final class OwnContainers {
     boolean answered(WatchedBackend name, ProbeResult result) {
         change(name, sleep -> sleep.afterRequest(result));
         if (ports(name).isEmpty()) {
-            // Traefik has no server, so there is no port to try.
+            // Traefik lists no server for the container, so no port can show that the request has started it.
             change(name, sleep -> sleep.step() == Sleep.Step.ANSWERED ? Sleep.DEAD : sleep);
         }
         return sleep(name).step() == Sleep.Step.ANSWERED;

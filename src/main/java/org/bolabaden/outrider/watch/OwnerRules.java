@@ -52,8 +52,8 @@ record OwnerRules(OwnContainer container, List<Sign> ports, Sleep sleep) {
     }
 
     /**
-     * Advises on a container whose ports this node cannot see. Behind a login a request would tell nothing, so none is
-     * made.
+     * Decides whether to send a check request to a container whose ports this node cannot see. A login would answer in
+     * its place, so a container behind one counts as healthy without a request.
      */
     private Advice blind() {
         return container.login() ? Advice.WELL : Advice.ASK;

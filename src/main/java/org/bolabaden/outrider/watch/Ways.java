@@ -42,8 +42,8 @@ final class Ways {
     }
 
     /**
-     * Creates an edge's check. It greets with one of the edge's names, since a user's TCP router may take all other
-     * names.
+     * Creates the check of a node's Traefik. Its TLS ClientHello names a host that this Traefik serves, since a user's
+     * TCP router may take all other names.
      */
     private static Backend check(Backend first) {
         byte[] hello = Knock.hello(
@@ -59,7 +59,10 @@ final class Ways {
                         Optional.empty()));
     }
 
-    /** Wraps a check of an address on another backend's node as a backend, which is what the probe engine takes. */
+    /**
+     * Makes a backend that is not in the registry, so that the probe engine can check a further address on the node of
+     * {@code beside}.
+     */
     static Backend unlisted(ServiceName service, Endpoint place, Backend beside, Check check) {
         return new Backend(
                 new BackendId(service, place),
@@ -98,8 +101,9 @@ final class Ways {
     }
 
     /**
-     * Returns the owner's advice while the edge answers. If Traefik hangs, the name is dead without a request, which
-     * would look like a slow page.
+     * Combines what the owner reports of a container with the check of the owner's Traefik. The report counts while
+     * Traefik answers. If Traefik hangs, the container counts as dead without a request, whose timeout would look like
+     * a slow page.
      */
     Advice advice(Endpoint edge, Advice ofOwner) {
         Sign way = sign(edge);

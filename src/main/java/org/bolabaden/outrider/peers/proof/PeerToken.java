@@ -50,7 +50,10 @@ public final class PeerToken {
         }
     }
 
-    /** The proof of an account at a certificate authority; empty without a token that is fit for certificates. Blocks as {@link #read} does. */
+    /**
+     * Returns a proof that the ACME account with that thumbprint belongs to a node that knows the peers' token. It is
+     * empty if the token is missing or can be guessed. Blocks as {@link #read} does.
+     */
     public Optional<String> proofOfAccount(Optional<Path> file, String thumbprint) {
         try {
             return Optional.of(keyForCertificates(file).proofOfAccount(thumbprint));

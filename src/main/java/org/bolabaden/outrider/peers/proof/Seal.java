@@ -50,7 +50,10 @@ public final class Seal {
         return Base64.getEncoder().encodeToString(own.getPublic().getEncoded());
     }
 
-    /** The key that proves one request for a certificate, and seals its answer. */
+    /**
+     * Derives the key that authenticates one request for a certificate, and from which the answer's encryption key is
+     * made.
+     */
     public static PeerKey keyOf(PeerKey token, String fingerprint, String askersKey) {
         return token.derived("GET " + PATH, fingerprint, askersKey);
     }

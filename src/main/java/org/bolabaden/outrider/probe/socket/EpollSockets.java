@@ -20,7 +20,10 @@ final class EpollSockets implements CheckSockets {
     static final int EPOLLIN = 1;
     static final int EPOLLOUT = 4;
 
-    /** Where a call's argument lies in the memory; before it is the number that {@link #wakeup} writes. */
+    /**
+     * The offset in native memory at which a system call's argument is placed. The bytes before it hold the number that
+     * {@link #wakeup} writes.
+     */
     static final int ARGUMENT = 8;
 
     private static final int SYS_WRITE = 1;
@@ -51,7 +54,7 @@ final class EpollSockets implements CheckSockets {
         waker = calls.call(SYS_EVENTFD2, 0, NONBLOCK_CLOEXEC, 0, 0, 0);
         try {
             Errno.checked(epoll);
-            // The eventfd is never read: each write to it is a new edge.
+            // The eventfd need not be read: edge-triggered epoll reports each write to it anyway.
             watch(Errno.checked(waker), 0, EPOLLIN);
             // A first socket is opened now, because on a JVM loading its classes takes descriptors too.
             socket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), false)

@@ -50,7 +50,8 @@ public record NodeLines(String name, Optional<String> address) {
         for (String section : List.of("http", "tcp")) {
             for (Member service : text.members(List.of(section))) {
                 for (List<String> list : List.of(List.of("backends"), NODES, List.of("sentinel", "sentinels"))) {
-                    // A registry may have thousands of services, and each edit parses the whole file again.
+                    // Edit only the lists that name this node: each edit parses the whole file again, which may have
+                    // thousands of services.
                     if (names(service, list)) {
                         text = text.without(
                                 Stream.concat(Stream.of(section, service.name()), list.stream())
@@ -86,7 +87,10 @@ public record NodeLines(String name, Optional<String> address) {
         return present.isEmpty() || present.stream().anyMatch(this::isOurs) ? text : text.with(list, item);
     }
 
-    /** Takes a node's name, {@code host:port} and {@code {host: …}}. */
+    /**
+     * Returns true if the YAML entry refers to this node by name or address: alone, as {@code host:port}, or as {@code
+     * {host: …}}.
+     */
     private boolean isOurs(Member member) {
         String host = member.find("host")
                 .map(entry -> entry.value() instanceof ScalarNode scalar ? scalar.getValue() : "")

@@ -25,7 +25,8 @@ record FileStamp(List<Object> state, int recent) {
     /** Returns the path's current fingerprint. A path that cannot be read counts as missing. */
     static FileStamp of(Path path) {
         try {
-            // Several watched files are usually missing, and an exception for each would cost more than the look.
+            // Several watched files are usually missing. This call reports that without an exception, which would cost
+            // more than the call itself.
             BasicFileAttributes attributes =
                     path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class);
             if (attributes == null) {

@@ -132,8 +132,8 @@ public final class RegistrySchema {
 
     private static RawService service(Section section, TableSchema.Row<String, Values> row) {
         Located<String> name = row.name();
-        // A wildcard cannot be a name in HAProxy, a metric or a URL. It becomes the service's host, and a sample of it
-        // the name.
+        // A wildcard cannot be a name in HAProxy, a metric or a URL. So it becomes the service's host, and the service
+        // is named after an example host that matches it.
         Values keys = name.value().contains("*")
                 ? Values.of(SiteSchema.HOSTS, new Located<>(List.of(name), name.place(), name.path()))
                         .under(row.value())

@@ -7,8 +7,9 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * bootstrap.sh keeps the registry in {@code registry/}, and makes services.yaml a link to it. {@code sed -i}, {@code mv} and rsync replace
- * that link by a file, whose edits would then be ignored in silence.
+ * Detects a services.yaml that Outrider does not read. bootstrap.sh keeps the registry in {@code registry/}, and makes
+ * services.yaml a link to it. {@code sed -i}, {@code mv} and rsync replace that link by a file, whose edits would then
+ * be ignored in silence.
  */
 public final class UnreadRegistry {
     private UnreadRegistry() {}

@@ -62,8 +62,9 @@ public final class ApiAdapter {
     }
 
     /**
-     * The router that a listed one may be a copy of. Traefik copies a router with several entry points for each one that has defaults,
-     * and puts that entry point's name in front. The original stays for the other entry points, if there are any.
+     * Identifies the original of a router in the API's list that may be a copy. Traefik copies a router with several
+     * entry points for each one that has defaults, and puts that entry point's name in front. The original stays for
+     * the other entry points, if there are any.
      */
     private record Origin(String name, String rule, String service) {
         static Optional<Origin> of(KeyTree router) {

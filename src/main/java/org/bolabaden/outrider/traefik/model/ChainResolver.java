@@ -36,7 +36,8 @@ public final class ChainResolver {
     }
 
     /**
-     * Every passage of requests that a root router takes at an entry point; at least one. Disabled child routers are included.
+     * Returns every path through child routers, middlewares and services that this router's requests can take from an
+     * entry point; at least one. Disabled child routers are included.
      *
      * @param entryPoint its name; one that the configuration does not have adds no middlewares
      */
@@ -81,7 +82,8 @@ public final class ChainResolver {
             return;
         }
         if (before.services().size() >= DEEPEST || found.size() >= MOST_PASSAGES) {
-            // The service at the limit may have middlewares that are not followed, so an unknown one stands for them.
+            // Stop at the limit of depth or of paths. The rest may have middlewares, so an unknown middleware stands
+            // for them.
             found.add(before.with(TraefikService.unknown(protocol, name))
                     .with(List.of(new Step(Middleware.unknown(protocol, name), Source.SERVICE, name, name))));
             return;

@@ -25,8 +25,9 @@ public record EntryPoint(String name, KeyTree definition) implements Element {
     }
 
     /**
-     * The entry point for visitors at that port. Where there is a choice, a wrong guess would open an internal one to strangers. So it is the
-     * one with the usual name, else the only one that is not bound to a private address, else none.
+     * Returns the name of the entry point for visitors: the one with the usual name, else the only one at that port,
+     * else the only one there that is not bound to a private address. Otherwise it is empty, since a wrong guess would
+     * open an internal entry point to strangers.
      */
     public static Optional<String> forVisitors(int port, String usual, Map<String, EntryPoint> entryPoints) {
         List<EntryPoint> there = entryPoints.values().stream()
