@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +26,6 @@ import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.load.ConfigurationWarnings;
 import org.bolabaden.outrider.registry.load.ListenAdvice;
 import org.bolabaden.outrider.registry.load.NodeAdvice;
-import org.bolabaden.outrider.registry.load.SecretPaths;
 import org.bolabaden.outrider.registry.load.UnreadRegistry;
 import org.bolabaden.outrider.registry.running.RegistryHistory;
 import org.bolabaden.outrider.registry.yaml.ConfigurationError;
@@ -39,8 +36,6 @@ import org.bolabaden.outrider.render.RateAdvice;
 import org.bolabaden.outrider.render.Renderer;
 import org.bolabaden.outrider.render.TemplateModel;
 import org.bolabaden.outrider.render.TemplateModelBuilder;
-import org.bolabaden.outrider.secret.SecretDoubts;
-import org.bolabaden.outrider.secret.SecretFile;
 import org.bolabaden.outrider.sidecar.ProxyOutputs;
 import org.bolabaden.outrider.traefik.RunningTraefik;
 import org.jspecify.annotations.Nullable;
@@ -136,10 +131,7 @@ final class LintCommand extends JsonCommand {
         warn(haproxy.map(actual -> CheckAdvice.of(actual, registry.services().values()))
                 .orElse(List.of()));
         warn(OpenToOthers.lines(where, files, settings, registry));
-        SecretPaths.of(settings, registry)
-                .forEach((setting, file) -> warn(secretWarnings(setting, file).stream()
-                        .map(doubt -> setting + ": " + doubt)
-                        .toList()));
+        warn(SecretAdvice.lines(settings, registry));
         warn(files.conflicts().stream()
                 .map(copy -> copy + " is a conflict copy and is not read: two nodes changed the same file;"
                         + " merge them, then delete the copy")
@@ -236,23 +228,5 @@ final class LintCommand extends JsonCommand {
                         place.group(3) == null ? 1 : Integer.parseInt(place.group(3)),
                         place.group(4))
                 : new ConfigurationError(output, 1, 1, problem);
-    }
-
-    private static List<String> secretWarnings(String setting, Path file) {
-        try {
-            SecretFile.requireKept(file);
-            List<String> doubts = new ArrayList<>(SecretDoubts.of(setting, file));
-            if (SecretFile.isExposed(file)) {
-                doubts.addFirst(file + " can be read by everybody on this machine; expected chmod o-r");
-            }
-            return doubts;
-        } catch (NoSuchFileException | AccessDeniedException elsewhere) {
-            // Lint also runs on other machines and as other users, which have no access to the secrets.
-            return List.of();
-        } catch (IOException unusable) {
-            return unusable.getCause() instanceof AccessDeniedException
-                    ? List.of()
-                    : List.of(String.valueOf(unusable.getMessage()));
-        }
     }
 }

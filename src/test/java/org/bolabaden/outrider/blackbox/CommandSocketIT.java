@@ -159,6 +159,18 @@ class CommandSocketIT {
     }
 
     @Test
+    void lintWarnsOfAnUnreadableSecretOnlyWhenItRunsAsTheSidecarsUser() throws IOException {
+        Path state = Files.createDirectories(directory.resolve("state"));
+        assertThat(runAsStranger("lint").err()).doesNotContain("cannot be read");
+
+        Files.setAttribute(state, "unix:uid", Integer.valueOf(STRANGER));
+        assertThat(runAsStranger("lint").err()).containsPattern("api.token_file: .*token cannot be read .* chgrp");
+
+        Files.setAttribute(directory.resolve("token"), "unix:gid", Integer.valueOf(STRANGER));
+        assertThat(runAsStranger("lint").err()).doesNotContain("cannot be read");
+    }
+
+    @Test
     void itIsReplacedAfterAKillAndTakenAwayAtAnOrderlyEnd() {
         sidecar.start();
         sidecar.kill();
