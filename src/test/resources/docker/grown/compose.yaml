@@ -14,6 +14,7 @@ services:
   proxy:
     image: traefik:v3.7.18
     container_name: proxy
+    user: "${PROXY_USER:-0:0}"
     networks: [web, control]
     ports: ["80:80", "443:443"]
     depends_on: [docker-api]

@@ -145,6 +145,33 @@ class AGrownStackOnThreeHosts {
     }
 
     @Test
+    @Order(LATE)
+    void anImportedCertificateIsShownByEveryTraefikAlsoOneThatIsNotRoot() {
+        hosts.node(1).sh("""
+                install -d -m 750 -g 65532 /etc/bolabaden/import && cd /etc/bolabaden/import
+                openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=imported \\
+                    -CA /srv/stack/certs/ca.pem -CAkey /srv/stack/certs/ca.key -keyout wiki.key -out wiki.pem \\
+                    -addext basicConstraints=CA:FALSE -addext subjectAltName=DNS:wiki.example.org
+                chgrp 65532 wiki.key && chmod 640 wiki.key
+                echo 'certificates: {import_dir: /etc/bolabaden/import}' >>/etc/bolabaden/watcher.yaml
+                """);
+        hosts.all().subList(1, 3).forEach(node -> node.sh("echo 'certificates: {}' >>/etc/bolabaden/watcher.yaml"));
+
+        soonAtEveryNode(node -> {
+            assertThat(node.run("openssl s_client -servername wiki.example.org %s:443 </dev/null"
+                                    .formatted(node.address()))
+                            .said())
+                    .containsPattern("subject=CN ?= ?imported");
+            assertThat(get(node, "wiki.example.org").container()).isEqualTo("wiki on n1");
+        });
+        String group = hosts.node(2).sh("docker exec proxy id -g").strip();
+        assertThat(hosts.node(2)
+                        .sh("stat -c '%a %g' /srv/stack/dynamic/outrider-certificates.yaml")
+                        .strip())
+                .isEqualTo("640 " + group);
+    }
+
+    @Test
     @Order(LATE + 3)
     void anUpgradeAndASecondRunOfTheInstallerLeaveTheUsersContainersAlone() {
         String containers = "docker ps -q | sort";

@@ -77,7 +77,7 @@ final class GrownHosts implements AutoCloseable {
                 """.formatted(certificates));
     }
 
-    /** The host as it is before Outrider comes. The project's files are an ordinary user's. */
+    /** Starts the project without Outrider. Its files are an ordinary user's, and n2's Traefik runs as that user. */
     private void runTheProject(DockerHost node) {
         node.sh("""
                 ip route add 203.0.113.0/24 via %s
@@ -85,6 +85,7 @@ final class GrownHosts implements AutoCloseable {
                 cp -r %s /srv/stack && cd /srv/stack
                 rm -rf certs && cp -r %s certs
                 printf '%%s=%s\\n' NODE COMPOSE_PROFILES >.env
+                if [ "$(hostname)" = n2 ]; then echo PROXY_USER=1000:1000 >>.env; fi
                 chown -R 1000:1000 . && chmod 755 dynamic && chmod u+w compose.yaml
                 if [ -e prepare ]; then sh prepare; fi
                 docker compose up -d
