@@ -52,7 +52,7 @@ async function perform(made, said, act, done) {
     return null;
   } catch (failed) {
     const refused = failed instanceof Refusal;
-    said.textContent = refused ? failed.message : "The sidecar does not answer: nothing was changed.";
+    said.textContent = refused ? failed.message : "The sidecar did not answer. Reload to see whether the change was made.";
     return refused ? failed : null;
   } finally {
     made.disabled = false;
