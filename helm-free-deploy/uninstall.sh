@@ -8,7 +8,7 @@
 #   --purge     keep nothing; else your settings and the data of Redis, Prometheus, Loki and Grafana are put aside
 #   --force     also if this node is one of several; `outrider node remove` on another node is the way that loses no visitor
 #
-# Exit codes: 0 done, 1 a step failed: run it again, 2 bad usage, or it was not to go on.
+# Exit codes: 0 done, 1 a step failed: run it again, 2 bad usage, or refused or not confirmed.
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")

@@ -1,15 +1,15 @@
 #!/bin/bash
-# Brings this node to the checkout that this file is in: fetches and builds while it serves, takes it out on all nodes, updates, waits
-# until everything is healthy, gives it back. One node after the other.
+# Upgrades this node to the version of this checkout. It builds while the node serves, drains the node, replaces the containers, and ends
+# the drain when they are healthy. Upgrade one node after the other.
 #
 #   ./upgrade.sh [--dry-run] [--for DURATION] [--anyway] [--image NAME]
 #
 #   --dry-run        only say what would be done
 #   --for DURATION   the drain ends by itself after this time (30m), should this script not come to its end
-#   --anyway         do not ask before a node is updated that cannot be taken out, because no other has what it serves
+#   --anyway         upgrade without asking, even if the node cannot be drained because it has the last backend of a service
 #   --image NAME     the published image of the new version, for a node that does not build its own
 #
-# Exit codes: 0 done, 1 something is not healthy: the node stays out until the drain ends, 2 bad usage, or it was not to go on.
+# Exit codes: 0 done, 1 something is not healthy: the node stays out until the drain ends, 2 bad usage, or refused or not confirmed.
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
