@@ -23,6 +23,8 @@ WORKDIR /prometheus
 ENTRYPOINT ["/bin/prometheus"]
 
 FROM docker.io/library/debian:bookworm-slim AS haproxy
+# The official image has the system's authorities, by which HAProxy verifies the other nodes unless discovery.ca_file is set.
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates && rm -rf /var/lib/apt/lists/*
 RUN groupadd --gid 99 --system haproxy \
     && useradd --gid haproxy --system --uid 99 --no-create-home --home-dir /var/lib/haproxy haproxy
 COPY haproxy /opt/haproxy
