@@ -45,7 +45,7 @@ say_plan() {
     step "stop and remove the containers $(words "$(awk '{ print $6 }' <<<"$SEEN" | sort)")"
     if is_beside; then step "take Outrider's files out of your Traefik's directory; that Traefik goes on running"; fi
     step "remove Outrider's images"
-    if [ $PURGE = no ]; then step "put your settings, without the fleet's tokens, Redis' password and the sites' keys, and the data of ${DATA[*]} into $KEPT"; fi
+    if [ $PURGE = no ]; then step "put your settings, the keys that you added and the data of ${DATA[*]} into $KEPT; the fleet's tokens, Redis' password and Outrider's copies of the certificates are deleted"; fi
     step "remove all else in $ETC, Outrider's files in $STATE, /etc/sysctl.d/60-outrider.conf and $COMMAND"
 }
 

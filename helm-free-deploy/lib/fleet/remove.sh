@@ -125,7 +125,7 @@ remove_node() { # WORD
     [ "$FAILED" -eq 0 ] || exit 1
     end_removal_drain "$name"
     note_target "$name"
-    say "$name is removed, and $(wc -w <<<"${others[*]}") remain"
+    say "$name is removed; nodes left: $(wc -w <<<"${others[*]}")"
     if is_beside; then say "take its address out of proxyProtocol.trustedIPs of your Traefik on each node"; fi
     if ! watcher_has '^dns:'; then say "take its address out of the DNS records of ${SETTINGS[DOMAIN]}, if you have not done so"; fi
     if [ $reached = no ]; then
