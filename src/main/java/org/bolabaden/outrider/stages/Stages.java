@@ -47,6 +47,7 @@ import org.bolabaden.outrider.registry.BackendId;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
+import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.running.RegistryStage;
 import org.bolabaden.outrider.render.OutputStage;
 import org.bolabaden.outrider.sentinel.PrimaryStage;
@@ -122,13 +123,20 @@ public record Stages(
     }
 
     /**
-     * Returns the present sessions of each drained backend. Backends without a server in HAProxy are left out, as are
-     * all of HAProxy's if it does not answer. Blocks for a second at most.
+     * Returns the present sessions of each drained backend. A backend of services.yaml is left out if HAProxy has no
+     * server for it, or does not answer. Blocks for a second at most.
      */
     public Map<BackendId, SessionCount.Busy> busy() {
         Map<BackendId, SessionCount.Busy> all = new HashMap<>(busyInHaproxy());
         // Traefik does not count running requests, so discovered backends report 0 sessions.
         discovery.drainedServing().forEach((backend, serving) -> all.put(backend, new SessionCount.Busy(0, serving)));
+        // Only its owner knows whether another node's container still gets visitors, and says so in its report.
+        drained().stream()
+                .filter(backend -> services()
+                        .service(backend.service())
+                        .flatMap(Service::route)
+                        .isPresent())
+                .forEach(backend -> all.putIfAbsent(backend, new SessionCount.Busy(0, false)));
         return all;
     }
 

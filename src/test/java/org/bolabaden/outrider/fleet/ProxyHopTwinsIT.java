@@ -26,12 +26,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** alder and birch run the same containers, and cedar spreads its visitors over both by the PROXY hop. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ProxyHopTwinsIT {
-    private static final Map<String, Integer> PORTS = Map.of("drained", 9301, "replaced", 9302, "dying", 9303);
+    private static final Map<String, Integer> PORTS =
+            Map.of("drained", 9301, "replaced", 9302, "dying", 9303, "afar", 9304);
     private static final Pattern COOKIE = Pattern.compile("(?:^|, )([^=;, ]+=[^;]*)");
     private static final Map<String, WebServer> ON_ALDER = new HashMap<>();
 
@@ -124,15 +126,17 @@ class ProxyHopTwinsIT {
         assertThat(twins).containsExactly("alder", "birch");
     }
 
-    @Test
-    void aTwinIsDrainedAndStoppedWithoutAFailedRequest() {
-        try (SteadyVisitors visitors = visitorsAtAllNodes("drained")) {
-            Pki.Programs.Ended drain =
-                    alder.outrider().run("drain", "drained.example.org/" + alder.privateAddress() + ":443", "--wait");
+    @ParameterizedTest(name = "by a command on node {1}")
+    @CsvSource({"drained, 1", "afar, 3"})
+    void aTwinIsDrainedAndStoppedWithoutAFailedRequest(String site, int typedOn) {
+        try (SteadyVisitors visitors = visitorsAtAllNodes(site)) {
+            Pki.Programs.Ended drain = fleet.node(typedOn)
+                    .outrider()
+                    .run("drain", site + ".example.org/" + alder.privateAddress() + ":443", "--wait");
             assertThat(drain.exit()).as(drain.text()).isZero();
-            ON_ALDER.get("drained").close();
+            ON_ALDER.get(site).close();
             visitors.awaitRounds(10);
-            alder.unlabel("drained");
+            alder.unlabel(site);
             Sites.awaitHeard(fleet, alder, cedar);
             visitors.awaitRounds(10);
 
