@@ -33,7 +33,10 @@ final class AuthoritiesCopy {
         return fault;
     }
 
-    /** Turns the PROXY hop off while the copy cannot be written, because HAProxy would refuse its whole file without it. */
+    /**
+     * Returns the hops with the PROXY hop turned off while HAProxy's copy of {@code discovery.ca_file} cannot be
+     * written. HAProxy would refuse a configuration that names a missing file.
+     */
     KnownHops usable(KnownHops hops) {
         return fault.isEmpty() ? hops : hops.withoutKey();
     }

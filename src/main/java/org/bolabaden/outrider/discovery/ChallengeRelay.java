@@ -38,8 +38,8 @@ final class ChallengeRelay implements AutoCloseable {
     private static final String THUMBPRINT = "\\.[A-Za-z0-9_-]{43}";
     private static final Duration DEADLINE = Duration.ofSeconds(3);
     private static final int LONGEST_ANSWER = 512;
-    // The limit has room for forty names of three nodes, each validated from several places at once. Each request holds
-    // a file descriptor.
+    // Limits concurrent challenge requests, since each holds a file descriptor. It is enough for three nodes that order
+    // certificates for forty names, each validated from several places at once.
     private static final int MOST_REQUESTS = 1_000;
     private static final int IDLE_SECONDS = 10;
     // The relay listens ten ports above the API, because the very next port is usually that of api.agent_check.
@@ -52,7 +52,10 @@ final class ChallengeRelay implements AutoCloseable {
     private volatile List<URI> edges = List.of();
     private Optional<HttpServer> server = Optional.empty();
 
-    /** Creates the relay without listening yet. Pass the Vert.x of the HTTP interface, not that of the stages. */
+    /**
+     * Creates the relay for HTTP-01 challenges, without listening yet. It answers public requests, so pass the Vert.x
+     * of the HTTP interface and not the one that runs the health checks.
+     */
     ChallengeRelay(Vertx vertx) {
         this.vertx = vertx;
         this.caller = new HttpCaller(vertx, DEADLINE, LONGEST_ANSWER);
@@ -105,7 +108,10 @@ final class ChallengeRelay implements AutoCloseable {
         }
     }
 
-    /** Asks all nodes and returns the first valid answer, so that a dead node causes no delay. */
+    /**
+     * Asks all nodes at once for the answer to an HTTP-01 challenge, and returns the first valid one, so that a dead
+     * node causes no delay.
+     */
     private Future<String> askAll(String host, String token, String answerer) {
         Promise<String> first = Promise.promise();
         Future.join(edges.stream()

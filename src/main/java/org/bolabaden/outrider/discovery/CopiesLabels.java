@@ -32,7 +32,8 @@ record CopiesLabels(Map<String, Copies> said, Map<String, String> kept) {
                         router,
                         "its container has outrider.enable=false, or a label that Outrider does not understand");
             } else if (anySays && router.enabled() && router.parentRefs().isEmpty()) {
-                // As with any header, the last middleware wins: a router overrules its entry point.
+                // If several middlewares set X-Outrider-Copies, the last wins, as with any header. So a router's own
+                // middleware overrules that of its entry point.
                 chains.passages(router, "")
                         .forEach(passage -> passage.middlewares().stream()
                                 .flatMap(CopiesLabels::settingOf)

@@ -23,7 +23,7 @@ import org.bolabaden.outrider.registry.ServiceName;
 record DiscoveredState(Configuration files, SharedServices.Known known, SharedServices shared, Configuration running) {
 
     /**
-     * Merges the files with the discovered routes.
+     * Merges the user's configuration with the discovered routes.
      *
      * @param before the previous state, whose running configuration is reused if it is equal
      */

@@ -108,7 +108,8 @@ public final class DiscoveryStage implements Stage, CauseSource {
                 new PassThrough(stateDirectory, restoredNames, worker::wake, events, clock), this::onOwnOffersChanged);
         traefik.discoverWith(
                 (config, version, edge, running, tlsChallenge) -> {
-                    // The TCP routers come first, so that no offer of this node lacks them.
+                    // Read the TCP routers before the HTTP routers, so that this node never publishes offers without
+                    // its TCP routers.
                     passed.take(config, edge, running, prover.known().resolved());
                     offers.take(config, version, edge, running, tlsChallenge);
                 },
@@ -163,7 +164,10 @@ public final class DiscoveryStage implements Stage, CauseSource {
         return merged.running();
     }
 
-    /** Returns the names that the nodes claim by Traefik's labels: the same object until a claim changes. */
+    /**
+     * Returns which hosts each node's containers ask to serve by their Traefik labels. It is the same object until that
+     * changes.
+     */
     public HeardClaims claims() {
         return merged.claims();
     }
@@ -273,7 +277,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
         worker.wake();
     }
 
-    /** Collects the input of a merge. */
+    /** Collects what discovery knows of the fleet, to be merged with the user's configuration. */
     private SharedServices.Known known(Configuration now) {
         NodeMoves moved = moves.follow(now, fleet.byNode(), prover.known(), clock.instant());
         return new SharedServices.Known(
@@ -306,8 +310,8 @@ public final class DiscoveryStage implements Stage, CauseSource {
         }
         offers.followNames();
         authorities.update(now.settings(), prover.known());
-        // Challenges are shared before the routers are written: Traefik asks for a certificate as soon as it has a
-        // name.
+        // Set up the relay for HTTP-01 challenges before writing the routers, because Traefik orders a certificate as
+        // soon as a router names a host.
         shareChallenges(now.settings());
         owners.look(merged.state(), contact.get());
     }
@@ -316,10 +320,11 @@ public final class DiscoveryStage implements Stage, CauseSource {
         boolean changed = merged.updateClaims(files.get());
         changed |= merged.update(files.get(), checkSoon);
         watchedListener.run();
-        // The TCP routers are written first: they refuse what a wildcard router would serve without a client
-        // certificate.
+        // Write the pass-through TCP routers before the HTTP routers. Otherwise a wildcard HTTP router could briefly
+        // serve a host without the client certificate that it demands.
         passed.follow(now, merged.choices());
-        // The first rendering waits for all nodes, and only a new plan ends that wait.
+        // The proxies' files are first rendered when no node is awaited any more. Only a new plan triggers that, so
+        // notify the listener then even if the configuration is unchanged.
         boolean lastAnswered = awaitingNodes && !awaitsNodes();
         awaitingNodes &= !lastAnswered;
         if (changed || lastAnswered) {
@@ -336,7 +341,9 @@ public final class DiscoveryStage implements Stage, CauseSource {
                         latestChoices(settings).offers().values())));
     }
 
-    /** Returns how each node is reached by the latest offers, which are not merged yet. */
+    /**
+     * Returns the hop to each node according to the latest offers, which the running configuration may not contain yet.
+     */
     private HopChoices latestChoices(NodeSettings settings) {
         return challengeChoices.of(
                 List.of(files.get(), fleet.byNode(), prover.known()),

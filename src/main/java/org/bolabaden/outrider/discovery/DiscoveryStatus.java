@@ -13,9 +13,10 @@ import org.bolabaden.outrider.registry.NodeName;
  * @param fault why this node's Traefik cannot be read now; empty if it can
  * @param offered how many routes each node offered last
  * @param advice the settings to change in this node's Traefik
- * @param hops this node's way to each entry point of the other nodes
+ * @param hops the hop that this node uses to each entry point of the other nodes
  * @param unserved the routes of other nodes that this node refuses
- * @param excused this node's routes that are shared only because an earlier release shared them, each as a sentence
+ * @param excused one sentence for each route of this node that may be unsafe on the hop by headers, and stays shared
+ *     only because an earlier release shared it
  * @param refused why a node's offers are not accepted, one line for each such node
  */
 public record DiscoveryStatus(

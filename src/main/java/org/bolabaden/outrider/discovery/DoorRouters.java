@@ -85,8 +85,8 @@ final class DoorRouters {
     }
 
     /**
-     * Returns true if requests from other nodes might arrive at {@code other} instead of the visitors' entry point. An
-     * entry point counts if it has the same port, or has routers that visitors are not meant to reach.
+     * Returns true if it matters that forwarded requests could reach the entry point {@code other} instead of the one
+     * for visitors: it has the same port, or has routers that the visitors' entry point lacks.
      */
     private boolean isRival(EntryPoint other, List<Router> working) {
         Set<String> here = working.stream()
@@ -141,15 +141,16 @@ final class DoorRouters {
     }
 
     /**
-     * Describes how a router {@linkplain #has at this entry point} serves one host, with its needs for the hop.
+     * Returns what other nodes must know to forward a router's requests for one host: its priority, its TLS options,
+     * and the conditions for the hop by headers. The router must be {@linkplain #has at this entry point}.
      *
-     * @param offered tells whether a router is offered for that host too, and so has a guard of its own for its address
-     *     list
+     * @param offered tells whether another router is shared for that host too, so that its address list is enforced
+     *     separately
      */
     OfferedLeg leg(Router router, String host, Predicate<Router> offered) {
         List<Router> taking = mayTake(host).filter(this::has).toList();
-        // The first node may parse a path differently from the owner. The request then falls to a lower router, down to
-        // one for the whole host.
+        // The forwarding node may parse a path differently from the owner, so a lower router may get the request here.
+        // Find the lowest priority that it can fall to: that of a shared router for the whole host.
         int floor = taking.stream()
                 .filter(other -> other.priority() <= router.priority() && offered.test(other))
                 .filter(other -> other.rule()
@@ -172,9 +173,9 @@ final class DoorRouters {
     }
 
     /**
-     * Returns the conditions for forwarding that a route inherits from another router that may get its requests. If
-     * that router has an address list and is not shared, no other node can apply the list, so the owner must see the
-     * visitor's own address.
+     * Returns the conditions for the hop by headers that a route inherits from {@code other}, a router that may get the
+     * route's requests. If that router has an address list and is not shared, only the owner can apply the list, and
+     * must see the visitor's own address.
      */
     private HopNeeds inherited(Router other, boolean offered) {
         HopNeeds needs = judged(other).needs();

@@ -24,7 +24,8 @@ record EdgeCheckPace(Map<ServiceName, Duration> least) {
     private static final Duration FOR_EACH_ELSEWHERE = Duration.ofMillis(500);
 
     /**
-     * Computes the pace for these routes. A route whose check services.yaml describes keeps the interval given there.
+     * Computes the minimum time between health checks for each route's backends. A route with a check in services.yaml
+     * keeps the interval given there.
      */
     static EdgeCheckPace of(List<SharedRoute> routes, DiscoveryRules rules, NodeName self) {
         Map<Duration, Integer> sharing = routes.stream()

@@ -53,7 +53,7 @@ final class FleetOffers {
         }
     }
 
-    /** Returns the same map until an offer changes. */
+    /** Returns each node's latest offers. It is the same map object until an offer changes. */
     Map<NodeName, NodeOffers> byNode() {
         return byNode;
     }

@@ -64,8 +64,8 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
     private static final Pattern ADDRESS_HEADER = Pattern.compile("(?i)x-forwarded-for|x-real-ip|forwarded");
 
     /**
-     * Returns the sentence that suggests {@code discovery.harmless} in place of the PROXY hop; empty text if the danger
-     * is certain.
+     * Returns the advice to list a middleware under {@code discovery.harmless} instead of setting up the PROXY hop;
+     * empty text if the hop by headers would certainly let strangers in.
      */
     static String orHarmless(HopNeeds needs) {
         return needs.certain()

@@ -20,8 +20,8 @@ record HomeShadows(NodeName self, HostOffers host) {
     }
 
     /**
-     * Returns the unshared routers of other nodes whose requests this node must refuse at its entry point for that
-     * scheme.
+     * Returns the unshared routers of other nodes whose requests this node must refuse for that scheme, because they
+     * would otherwise fall to a router of lower priority.
      */
     Stream<HomeRouter> refused(EdgeScheme scheme) {
         if (isEachNodesOwn()) {
@@ -48,9 +48,9 @@ record HomeShadows(NodeName self, HostOffers host) {
     }
 
     /**
-     * Returns true if the unshared router's requests are forwarded to its node anyway, so that this node need not
-     * refuse them. That holds if no other node offers routes for the host, one route covers the whole host, and no
-     * router of this node ranks between that route and the unshared router.
+     * Returns true if this node forwards the requests for {@code shadow}, an unshared router of {@code node}, to that
+     * node anyway, and so need not refuse them. That holds if only that node offers routes for the host, one of them
+     * covers the whole host, and no unshared router here ranks between that route and {@code shadow}.
      */
     private boolean getsAllRequests(NodeName node, HomeRouter shadow, EdgeScheme scheme) {
         return host.routes().keySet().equals(Set.of(node))
@@ -76,10 +76,12 @@ record HomeShadows(NodeName self, HostOffers host) {
     }
 
     /**
-     * Returns true if the requests for another node's unshared router already have a router with the same rule here, so
-     * that they need not be refused. That may be a shared route or a catch-all of at least the same priority, or an
-     * unshared router of this node that is not outranked. A removed route does not count while the host has a live
-     * route, to which its requests would fall.
+     * Returns true if this node need not refuse the requests for {@code shadow}, another node's unshared router,
+     * because a router with the same rule takes them here.
+     *
+     * <p>That router needs at least the priority of {@code shadow}. For an unshared router of this node, other than a
+     * catch-all, it is enough that no other rule ranks between the two. A removed route counts only if all routes of
+     * the host are removed, since its requests would fall to a remaining one.
      */
     private boolean isCovered(HomeRouter shadow, EdgeScheme scheme) {
         boolean allGone = host.allRoutes().allMatch(route -> route.gone().isPresent());

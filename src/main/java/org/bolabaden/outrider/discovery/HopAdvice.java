@@ -65,7 +65,9 @@ record HopAdvice(HopChoices fleet) {
                 .filter(route -> route.gone().isEmpty());
     }
 
-    /** Returns true if a node that sends its requests by the header hop does not meet these needs. */
+    /**
+     * Returns true if a route with these conditions needs the PROXY hop while some peer still uses the hop by headers.
+     */
     private boolean needsProxy(EdgeScheme scheme, HopNeeds needs) {
         return comesByHeaders(scheme)
                 && (needs.level() == HopNeeds.Level.ADDRESS

@@ -92,8 +92,9 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     }
 
     /**
-     * Returns the entry point to which this node connects in order to reach {@code door}: that entry point itself, or
-     * the third node's on a detour. The kind of hop is chosen for the returned entry point.
+     * Returns the entry point to which this node connects in order to reach another node's entry point {@code door}.
+     * That is {@code door} itself, unless a third node relays the requests. The kind of hop is chosen for the returned
+     * one.
      */
     private NodeDoor entered(NodeDoor door) {
         return detour(door.node()).map(way -> new NodeDoor(way, door.scheme())).orElse(door);
@@ -156,8 +157,8 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     }
 
     /**
-     * Returns why a route with these needs must not go to that entry point by headers, with the remedies; empty if it
-     * may.
+     * Returns why the hop by headers to another node's entry point does not meet a route's conditions, with the
+     * remedies; empty if it does.
      */
     Optional<String> whyNotByHeaders(NodeDoor door, HopNeeds needs) {
         if (needs.door() && proof(door).filter(HopProof::door).isEmpty()) {

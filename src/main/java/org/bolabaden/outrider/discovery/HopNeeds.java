@@ -6,17 +6,17 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.AddressTerms;
 
 /**
- * The conditions that must hold before another node may pass a route's requests on by headers. The PROXY hop meets all
- * known conditions.
+ * The conditions under which another node may forward a route's requests by the hop by headers, on which the owner sees
+ * that node's address in place of the visitor's. The PROXY hop meets all known conditions.
  *
  * @param level how the route learns the visitor's address
- * @param allowed the ranges of its address lists; below {@link Level#ADDRESS} there is one list, which the first node
- *     applies too
- * @param repeated fingerprints of the entry point's middlewares that are not understood; the first node's entry point
- *     must have the same
- * @param door true if the owner has another entry point that serves the host differently, so that the way must be
- *     proven not to lead there
- * @param cause the part that is not understood, for the user; empty if there is none
+ * @param allowed the ranges of its address lists; below {@link Level#ADDRESS} there is one list, which the forwarding
+ *     node applies too
+ * @param repeated fingerprints of the entry point's middlewares that Outrider does not understand; the forwarding
+ *     node's entry point must have the same
+ * @param door true if the owner has another entry point that serves the host differently, so that a test connection
+ *     must show that requests arrive at the one for visitors
+ * @param cause the part of Traefik's configuration that causes these conditions, for the user; empty if there is none
  * @param certain true if strangers would certainly, and not just perhaps, pass the guard under a node's address
  * @param excused true if the route is passed on by headers anyway, because an earlier release did so
  */
@@ -29,7 +29,7 @@ public record HopNeeds(
         boolean certain,
         boolean excused) {
 
-    /** The needs of a route that gives the same answer to every address. */
+    /** No conditions for forwarding: the route answers alike whatever the visitor's address is. */
     static final HopNeeds NONE = new HopNeeds(Level.NOTHING, List.of(), List.of(), false, "", false, false);
 
     public HopNeeds {
@@ -39,25 +39,28 @@ public record HopNeeds(
 
     /** How a route depends on the visitor's address, from the least to the most strict. */
     public enum Level {
-        /** The route ignores the address, or uses only a list that the first node can apply. */
+        /** The route ignores the visitor's address, or has only an address list that the forwarding node can apply. */
         NOTHING,
         /**
          * The route reads the address from X-Forwarded-For. So the owner must trust the first node, and that node must
          * trust no more proxies than the owner does.
          */
         FORWARDED,
-        /** The route looks at the connection's address, or is not understood. */
+        /**
+         * The route uses the connection's source address, or has a part that Outrider does not understand and that may
+         * use it.
+         */
         ADDRESS,
         /**
-         * A later release offers the route with something that this release does not know. No hop is known to be safe
-         * for it.
+         * The route's owner runs a later release, and reports a condition that this one does not know. No hop is known
+         * to be safe for the route.
          */
         UNKNOWN
     }
 
     /**
-     * Returns the needs of a route from a release that did not report needs: nothing is known against the hop by
-     * headers.
+     * Returns the forwarding conditions assumed for a route whose owner runs an older release that reports none. They
+     * allow the hop by headers.
      */
     static HopNeeds unjudged(List<String> allowed) {
         return new HopNeeds(Level.NOTHING, allowed, List.of(), false, "", false, true);
@@ -68,13 +71,17 @@ public record HopNeeds(
     }
 
     /**
-     * Returns the needs of an entry point's middleware that is not understood: the first node must have the same one.
+     * Returns the condition that the forwarding node's entry point has the same middleware as the owner's. It is for
+     * middlewares that Outrider does not understand.
      */
     static HopNeeds repeating(String fingerprint, String cause) {
         return new HopNeeds(Level.NOTHING, List.of(), List.of(fingerprint), false, cause, false, false);
     }
 
-    /** Combines two sets of needs, keeping this one's address list. Only the causes of the stricter level are kept. */
+    /**
+     * Combines two sets of forwarding conditions. The result has this one's address list, and the stricter level with
+     * its causes.
+     */
     HopNeeds and(HopNeeds other) {
         int order = level.compareTo(other.level);
         String causes = Stream.of(order >= 0 ? cause : "", order <= 0 ? other.cause : "")
@@ -103,9 +110,9 @@ public record HopNeeds(
     }
 
     /**
-     * Returns these conditions with the earlier {@code excused} flag, which keeps a route shared that an earlier
-     * release shared. An upgrade thus takes no site down for a risk that is only suspected. The flag is dropped when
-     * the risk is gone, is certain, or has a new cause.
+     * Returns these conditions with the {@code excused} flag of {@code before}. The flag lets a route keep the hop by
+     * headers that an earlier release used, so that an upgrade takes no site down for a risk that is only suspected. It
+     * is dropped when the risk is gone, is certain, or has a new cause.
      */
     HopNeeds after(HopNeeds before) {
         boolean suspected = (level != Level.NOTHING || !repeated.isEmpty()) && !certain;

@@ -64,10 +64,10 @@ final class HopProver implements AutoCloseable {
     private record Questions(HopChoices choices, Map<NodeDoor, OwnerProofs.Question> ofOwners) {}
 
     /**
-     * Starts with the hops that an earlier process knew, and proves nothing until it is started.
+     * Restores the saved results of the connection tests to other nodes. Runs no test until it is started.
      *
      * @param offers supplies the last offers of each node, including this one
-     * @param changed is run on the prover's thread when the known hops have changed
+     * @param changed is run on the testing thread when the results have changed
      */
     HopProver(
             Supplier<Configuration> files,
@@ -128,8 +128,8 @@ final class HopProver implements AutoCloseable {
         Map<String, List<InetAddress>> resolved = names.resolve(hosts.of(
                 List.of(now, offersByNode), () -> PeerEdges.names(now.settings(), now.registry(), offersByNode)));
         publish(new KnownHops(key, resolved, known.proofs(), known.listener(), known.through(), known.faults()));
-        // This number expires the cached result, so that outrider-hop.yaml is checked every ten seconds, and on every
-        // call after a failure.
+        // This part of the cache key changes every ten seconds, or on every call after a failure. Each change has
+        // outrider-hop.yaml checked, and rewritten if necessary.
         long round = System.nanoTime() / (fault.isEmpty() ? BETWEEN_COMPARISONS.toNanos() : 1);
         Questions asked = questions.of(List.of(now, offersByNode, known, round), () -> {
             HopChoices choices = HopChoices.of(now.settings(), now.registry(), offersByNode, known);

@@ -15,11 +15,11 @@ import org.bolabaden.outrider.traefik.model.TlsOptions;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
- * Says why a router, or one of its hosts, is served by no other node, by whichever hop. Pure.
+ * Says why a router of this node, or one of its hosts, cannot be shared with other nodes by either kind of hop. Pure.
  *
- * @param self this node: a host with its name in it is its own
+ * @param self this node; a host that contains its name is not shared
  * @param names the rules of services.yaml for hosts
- * @param copies the labels' settings for copies of hosts
+ * @param copies the labels' {@code X-Outrider-Copies} settings
  */
 record LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config, CopiesLabels copies) {
     LocalOnlyRules(NodeName self, DiscoveryRules names, TraefikConfig config) {

@@ -66,9 +66,10 @@ final class MergedConfiguration {
     }
 
     /**
-     * Merges again if the files or the offers changed. Returns true if that changed the running configuration.
+     * Rebuilds the running configuration if the user's files or the nodes' offers changed. Returns true if the result
+     * differs.
      *
-     * @param moved is told each backend that has moved
+     * @param moved is called with the backends of routes whose owners have changed
      */
     synchronized boolean update(Configuration now, Consumer<BackendId> moved) {
         DiscoveredState before = state;
@@ -94,9 +95,9 @@ final class MergedConfiguration {
     }
 
     /**
-     * Recomputes which hosts the nodes claim by Traefik's labels. Returns true if a host thereby moved between such a
-     * label and {@code outrider.http}. That shows as a change of {@code files}, which includes the services of
-     * Outrider's labels.
+     * Recomputes which hosts the nodes' containers ask for by Traefik labels. Returns true if that changed the
+     * configuration from {@code files}, which happens when a container labelled {@code outrider.http} wins or loses a
+     * host.
      */
     boolean updateClaims(Configuration now) {
         SharedServices.Known known = discovered.apply(now);

@@ -41,14 +41,20 @@ record NewPools(Map<String, Instant> told) {
         return new NewPools(next);
     }
 
-    /** Returns one event for each pool that has not been reported yet. */
+    /**
+     * Returns a {@code route_pooled} event for each host that is balanced over several nodes without a setting that
+     * asks for it, unless it was reported before.
+     */
     Stream<Event> events(List<SharedRoute> routes) {
         return pools(routes)
                 .filter(pool -> !told.containsKey(pool.route().host()))
                 .map(pool -> Event.info("route_pooled").service(pool.name()).reason(what(pool) + ". " + REMEDY));
     }
 
-    /** Returns the note with which {@code status} names new pools for a day, the latest first. They are no fault. */
+    /**
+     * Returns the note in {@code outrider status} that lists the hosts which began to be balanced over several nodes
+     * within the last day, the latest first. It is information, not a fault.
+     */
     Optional<Cause> note(List<SharedRoute> routes, Instant now) {
         List<SharedRoute> pools = pools(routes)
                 .filter(pool ->
@@ -74,7 +80,10 @@ record NewPools(Map<String, Instant> told) {
                         List.of()));
     }
 
-    /** Returns one route of each host that is a pool although no setting asks for one. */
+    /**
+     * Returns one route of each host that is balanced over several nodes although neither a label nor services.yaml
+     * asks for that.
+     */
     private static Stream<SharedRoute> pools(List<SharedRoute> routes) {
         return routes.stream()
                 .filter(route -> route.owners().size() > 1 && !route.isGone())

@@ -45,7 +45,8 @@ final class NodeAuthorities {
                 stamp = now;
             }
         } catch (IOException unreadable) {
-            // The checks of all discovered backends report the unreadable file.
+            // Keep the certificates that were read last. The health checks of the discovered backends report that
+            // ca_file is unreadable.
         }
         return text;
     }

@@ -20,7 +20,10 @@ public record NodeHop(
     public enum Way {
         /** The hop keeps the visitor's address, so every route may use it. */
         PROXY,
-        /** The owner sees this node's address, so only routes that Outrider understands may use this hop. */
+        /**
+         * The hop by headers. The owner sees this node's address in place of the visitor's, so it is only for routes
+         * whose guards are known to work despite that.
+         */
         HEADERS;
 
         public String word() {

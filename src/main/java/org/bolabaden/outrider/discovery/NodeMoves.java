@@ -21,11 +21,11 @@ import org.bolabaden.outrider.registry.NodeName;
  * Both its names are in HAProxy's file for a while, since Traefik's file names HAProxy's backends and the two files do
  * not change at once.
  *
- * @param ways the last way to each node that was in order, under the name that the node had then
- * @param held since when requests go by a way that is no longer the node's present one
+ * @param ways each node's last usable address and test results, under the name that the node had then
+ * @param held for each node, since when requests have been kept on its old name or address
  * @param left since when a former name gets no requests
  * @param offers the nodes' offers, with the edges that requests really go to
- * @param hops the proven hops, including the ways that are held
+ * @param hops the results of the connection tests, including those for old names and addresses that are still in use
  * @param renamed the new name of each node that still gets requests under its former one
  */
 record NodeMoves(
@@ -48,10 +48,11 @@ record NodeMoves(
     }
 
     /**
-     * Returns the next state of the moves.
+     * Returns the next state, after deciding for each peer whose name or address changed whether requests still go to
+     * the old one.
      *
      * @param said the last offers of each node, including this one
-     * @param proven the prover's results for the present ways
+     * @param proven the results of the connection tests to the nodes' present addresses
      */
     NodeMoves after(Configuration files, Map<NodeName, NodeOffers> said, KnownHops proven, Instant now) {
         Step step = new Step(files, said, proven, now);

@@ -64,7 +64,7 @@ public record NodeOffers(
         return new NodeOffers(otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed);
     }
 
-    /** Returns a copy of the offers that keeps the edge and has no routes. */
+    /** Returns a copy that keeps the URLs and settings of the node's Traefik, and offers no routes. */
     NodeOffers withoutRoutes() {
         return new NodeOffers(edge, plainEdge, entryPoints, List.of(), List.of(), List.of(), readTimeout, facts);
     }

@@ -78,8 +78,9 @@ record OfferHistory(List<OfferedRoute> routes, Set<String> missed, Map<String, I
     }
 
     /**
-     * Finds the key that an earlier release gave the route, which for some routers began with the entry point's name.
-     * Such a route keeps its age and its {@link HopNeeds#excused} flags.
+     * Returns the key under which an earlier release saved this route, or else its present key. That release prefixed
+     * some router names with their entry point. Finding the old key lets the route keep its age and its
+     * {@link HopNeeds#excused} flags across an upgrade.
      */
     private String formerKey(OfferedRoute route, List<OfferedRoute> offered) {
         return routes.stream()

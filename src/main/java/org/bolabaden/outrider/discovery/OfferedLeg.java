@@ -1,10 +1,11 @@
 package org.bolabaden.outrider.discovery;
 
 /**
- * The router that takes a route's requests at one of the owner's two entry points.
+ * The owner's router for a route over one scheme, HTTP or HTTPS.
  *
  * @param priority that router's priority
- * @param highest the highest priority among it and the routers that its needs come from
+ * @param highest the highest priority among it and the routers that may get its requests and need the visitor's own
+ *     address
  * @param tlsOptions the name of its TLS options with their provider, or {@code default}; empty if it has no TLS, or the
  *     owner does not say
  */

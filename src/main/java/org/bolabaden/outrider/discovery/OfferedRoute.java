@@ -69,7 +69,10 @@ public record OfferedRoute(
         this(router, service, port, rule, host, whole, path, guard, http2, sticky, legs, since, gone, Copies.UNSAID);
     }
 
-    /** Returns true if an answer may come from a login. Every guard may be one. */
+    /**
+     * Returns true if a login may answer in the application's place. Any guarding middleware counts as a possible
+     * login.
+     */
     public boolean login() {
         return guard != RouteGuard.NONE;
     }
@@ -137,8 +140,8 @@ public record OfferedRoute(
     }
 
     /**
-     * Returns this route with its first-seen time and its {@link HopNeeds#excused} flags carried over from an earlier
-     * reading of Traefik.
+     * Returns this route with what must survive from the previous reading of Traefik: when it was first seen, and
+     * whether it may keep the hop by headers after an upgrade ({@link HopNeeds#excused}).
      */
     OfferedRoute after(OfferedRoute known) {
         Map<EdgeScheme, OfferedLeg> next = new EnumMap<>(legs);

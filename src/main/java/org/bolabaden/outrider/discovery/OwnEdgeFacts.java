@@ -18,7 +18,8 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /** Reads the {@link EdgeFacts} of this node from its Traefik and its settings. Pure. */
 final class OwnEdgeFacts {
-    // Traefik before this release logs an error when a TCP service has no server.
+    // The first Traefik release that logs nothing for Outrider's test connections. Earlier ones log an error when a TCP
+    // service has no server.
     private static final TraefikVersion QUIET = new TraefikVersion(3, 6, 0);
     private static final List<String> EVERY_ADDRESS = List.of("0.0.0.0/0", "::/0");
     private static final List<String> ENCODED_CHARACTERS = List.of(

@@ -69,7 +69,7 @@ final class OwnOffers {
     }
 
     /**
-     * Judges a configuration of this node's Traefik, and updates the offers.
+     * Decides which routers in this configuration of the local Traefik can be shared, and updates this node's offers.
      *
      * @param url where the other nodes reach this Traefik
      * @param tlsChallenge tells whether a certificate resolver uses TLS-ALPN-01; may ask Traefik
@@ -121,7 +121,7 @@ final class OwnOffers {
         }
     }
 
-    /** Judges the last configuration anew if the nodes' names have other addresses by now. */
+    /** Decides again which routers can be shared if the nodes' host names now resolve to other addresses. */
     void followNames() {
         if (!resolved.get().equals(judgedBy)) {
             again.run();

@@ -109,7 +109,10 @@ final class OwnerWatch {
         }
     }
 
-    /** Reports the names that have moved to another node. Moves from before this process began were reported then. */
+    /**
+     * Emits {@code route_moved} for each host that has newly passed from a dead node to a living one. The first call
+     * emits nothing, since the previous process has reported those hosts.
+     */
     private void reportMoves(List<Refusal> refused) {
         Map<String, String> replaced = refused.stream()
                 .filter(refusal -> refusal.kind() == Refusal.Kind.REPLACED)

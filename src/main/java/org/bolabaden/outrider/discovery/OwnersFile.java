@@ -29,8 +29,8 @@ record OwnersFile(Optional<NodeName> self, Map<NodeName, Instant> dead, Map<Stri
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * Reads the file; the result is empty if it is missing or broken. Dead nodes are then found anew, and pools are
-     * reported once more.
+     * Reads {@code owners.json}; the result is empty if it is missing or broken. Dead nodes are then detected anew, and
+     * {@code route_pooled} events are repeated.
      */
     static OwnersFile read(Path stateDirectory) {
         try {

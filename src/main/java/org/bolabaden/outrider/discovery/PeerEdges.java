@@ -52,7 +52,10 @@ record PeerEdges(NodeSettings settings, Registry registry, Map<String, List<Inet
         return accepted;
     }
 
-    /** Returns one message for each node whose edge is refused, including this node. */
+    /**
+     * Returns one message for each node, including this one, that reports its Traefik at an address which is not that
+     * node's own.
+     */
     List<String> refusals(Map<NodeName, NodeOffers> offers) {
         return offers.entrySet().stream()
                 .flatMap(one -> foreign(one.getKey(), one.getValue()).map(url -> refusal(one.getKey(), url)).stream())

@@ -29,7 +29,10 @@ record ProvenWay(
         List<InetAddress> addresses,
         Map<NodeDoor, HopProof> proofs,
         Set<NodeDoor> through) {
-    /** Describes the way to a node, with the proofs that were made at its edge's present address. */
+    /**
+     * Records how a node is reached now: the addresses of its Traefik, and the results of the connection tests to these
+     * addresses.
+     */
     static ProvenWay of(NodeName node, NodeOffers said, KnownHops hops) {
         List<InetAddress> addresses = NodeAddresses.addresses(Stream.of(host(said)), hops.resolved());
         Set<String> texts = addresses.stream().map(HostResolver::text).collect(Collectors.toSet());
@@ -75,14 +78,14 @@ record ProvenWay(
                 .isPresent();
     }
 
-    /** Returns the node's latest offers with this way's edge in them. */
+    /** Returns the node's latest offers, with its Traefik's URLs replaced by those recorded here. */
     NodeOffers carrying(NodeOffers latest) {
         return latest.at(said.edge(), said.plainEdge());
     }
 
     /**
-     * Returns a copy of {@code hops} in which the node has this object's addresses and test results. The node's name
-     * then resolves to these addresses, so that {@link PeerEdges} accepts its edge.
+     * Returns a copy of {@code hops} with the addresses and connection test results that are recorded here for one
+     * node. {@link PeerEdges} then accepts the node's Traefik at these addresses, even if the node has moved.
      */
     KnownHops in(KnownHops hops) {
         Map<String, List<InetAddress>> resolved = new TreeMap<>(hops.resolved());

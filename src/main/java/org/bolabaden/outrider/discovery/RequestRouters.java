@@ -24,7 +24,9 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
     private static final Comparator<Candidate> ORDER =
             Comparator.comparingInt(Candidate::priority).reversed().thenComparing(Candidate::kind);
 
-    /** A router for the request's host, with the priority that it has on one host. */
+    /**
+     * A router that may get the request, with the priority that it would have if all containers ran behind one Traefik.
+     */
     record Candidate(Rule rule, int priority, Rival.Kind kind, boolean login, RequestTaker taker) {}
 
     /**

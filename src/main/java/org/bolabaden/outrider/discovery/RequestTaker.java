@@ -8,9 +8,9 @@ public sealed interface RequestTaker {
     record OfService(ServiceName name) implements RequestTaker {}
 
     /**
-     * A router that leads to no service of Outrider's.
+     * The request goes to a Traefik router that leads to none of Outrider's services.
      *
-     * @param told which router that is and why, as the rest of a sentence that begins with the request
+     * @param told which router that is and why, worded to follow the request in a sentence for the user
      */
     record OtherRouter(String told) implements RequestTaker {}
 }

@@ -14,19 +14,19 @@ import org.bolabaden.outrider.registry.NodeName;
  */
 record Rival(String rule, int priority, Kind kind) {
 
-    /** The form in which a router appears in this node's Traefik. */
+    /** What represents a router, which may be another node's, in this node's Traefik. */
     enum Kind {
-        /** A label of this node that is shared. */
+        /** A router from a local container's labels that is shared with the other nodes. */
         LABEL,
         /** A router of this node that is not shared. */
         HOME,
-        /** A router of Outrider's, which passes the requests on or refuses them. */
+        /** A router that Outrider writes in place of another node's router, to forward or refuse its requests. */
         STAND_IN,
         /** A router of this node that takes hosts which it does not name. */
         WIDE,
         /**
-         * This node has no router for it: the router went lately and may come back, or its own node gets the requests
-         * anyway.
+         * Nothing in this node's Traefik stands for the router. It was removed lately and may come back, or its
+         * requests reach its node anyway.
          */
         NONE
     }
@@ -61,7 +61,7 @@ record Rival(String rule, int priority, Kind kind) {
                 .map(router -> new Rival(router.rule(), router.priority(), kind));
     }
 
-    /** Returns true if this node's Traefik has a router for this rival. */
+    /** Returns true if this node's Traefik has this router, or one that Outrider writes in its place. */
     boolean takesRequests() {
         return kind != Kind.NONE;
     }

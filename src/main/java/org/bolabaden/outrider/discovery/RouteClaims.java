@@ -23,8 +23,8 @@ final class RouteClaims {
     private RouteClaims() {}
 
     /**
-     * Returns the claims with their routes, except for forgotten routes and for hosts that a node's TLS options keep
-     * from being shared.
+     * Returns each offered route under its claim to a host name. Leaves out routes that were removed over ten minutes
+     * ago, and hosts that some node's TLS options keep from being shared.
      */
     static Map<Claim, OfferedRoute> of(Map<NodeName, NodeOffers> offersByNode, Instant now) {
         Set<String> closed = new HashSet<>();
@@ -39,7 +39,10 @@ final class RouteClaims {
         return claims;
     }
 
-    /** Returns the claims of the nodes whose edge is accepted. */
+    /**
+     * Returns the nodes' claims to host names, ignoring peers that report their Traefik at an address which is not
+     * their own.
+     */
     static HeardClaims heard(NodeSettings settings, Registry files, SharedServices.Known known, Instant now) {
         Map<NodeName, NodeOffers> accepted =
                 HopChoices.of(settings, files, known.offers(), known.hops()).offers();

@@ -67,7 +67,10 @@ final class RouteJson {
         route.legs().forEach((scheme, leg) -> write(leg, legs.putObject(scheme.word())));
     }
 
-    /** Writes a leg without the fields that have their usual values, because a node may have thousands of routes. */
+    /**
+     * Writes a route's settings for one scheme as JSON. Default values are left out, because a node may have thousands
+     * of routes.
+     */
     private static void write(OfferedLeg leg, ObjectNode into) {
         HopNeeds needs = leg.needs();
         into.put("priority", leg.priority());
@@ -123,8 +126,8 @@ final class RouteJson {
     }
 
     /**
-     * Reads the setting for copies. An unknown value from a later release is taken for the strictest one that an offer
-     * can have.
+     * Reads a route's {@code X-Outrider-Copies} setting. An unknown value from a later release counts as
+     * {@code one-at-a-time}, the strictest that a shared route can have.
      */
     private static Copies copies(JsonNode word) {
         if (word.isMissingNode()) {
@@ -185,7 +188,10 @@ final class RouteJson {
                         from.path("excused").asBoolean()));
     }
 
-    /** Reads the level of a hop's needs. An unknown value from a later release is taken for the strictest one. */
+    /**
+     * Parses how a route depends on the visitor's address. An unknown word from a later release gives {@code UNKNOWN},
+     * for which no hop is safe.
+     */
     private static HopNeeds.Level level(String word) {
         return switch (word) {
             case "nothing" -> HopNeeds.Level.NOTHING;

@@ -52,7 +52,10 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
                         !byProxy ? RouteLeg.Way.HEADERS : isPool() ? RouteLeg.Way.PROXY_POOL : RouteLeg.Way.PROXY));
     }
 
-    /** Returns why visitors do not get the route from this node, for a route without a {@link #leg}. */
+    /**
+     * Returns why this node refuses the route's requests instead of forwarding them to an owner. Call it when
+     * {@link #leg} is empty.
+     */
     Optional<Unserved> unserved() {
         return others().filter(node -> !shared.isGone() && !shared.apart().containsKey(hops.self()))
                 .flatMap(node -> whyNotByHeaders(node).map(why -> new Unserved(closed(), node, why)).stream())
@@ -116,8 +119,8 @@ record RouteLegs(HopChoices hops, SharedRoute shared, EdgeScheme scheme, HostOff
     }
 
     /**
-     * Returns true if the route needs a pool in HAProxy. Nodes that had the route lately count too, so that a twin's
-     * restart reloads no HAProxy. A sticky cookie needs a pool from the start.
+     * Returns true if HAProxy must balance the route's requests: several other nodes have the route, or it has a sticky
+     * cookie. Nodes that had it lately count too, so that a twin's restart reloads no HAProxy.
      */
     private boolean isPool() {
         long claims = host.routes().entrySet().stream()

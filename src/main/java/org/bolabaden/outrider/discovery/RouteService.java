@@ -40,8 +40,8 @@ record RouteService(
             if (node.equals(hops.self())
                     || legs.stream().anyMatch(leg -> leg.edges().containsKey(node))) {
                 Backend backend = backend(shared.name(), node, own, wanted);
-                // On a detour, two owners share the address of the node in between. That node becomes the backend: it
-                // serves from its own twin, and forwards what it cannot serve.
+                // If one owner is reached through another owner, both backends have the relaying node's address. Keep
+                // the relaying node's backend: it serves from its own twin, and forwards what it cannot serve.
                 backends.merge(
                         backend.id(),
                         backend,

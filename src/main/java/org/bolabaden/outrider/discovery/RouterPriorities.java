@@ -12,20 +12,23 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.RouteLeg;
 
 /**
- * Ranks this node's routers for other nodes' routes among its labels, for one host at one entry point. Pure.
+ * Chooses the Traefik priorities of the routers that Outrider writes to forward requests to other nodes, for one host
+ * name at one entry point. Pure.
  *
- * <p>The routes of a host keep the order that they have on one host. A router that stands in for a label has that
- * label's priority. Where there is room it has one less, so that a twin which starts on this node serves at once. It
- * stands below this node's own label, and above it while the container is sick, drained or away.
+ * <p>Routes keep the order that they would have in a single Traefik. A forwarding router gets the priority of the
+ * owner's router, or one less if that number is free, so that a twin which starts on this node serves at once. It ranks
+ * below the local container's router, but above it while that container is unhealthy, drained or gone.
  *
- * <p>There is no number between 10 and 11. So a router that has to share its number with a higher route leaves that
- * route's requests out of its rule: see {@link #except}.
+ * <p>Priorities are integers, so a forwarding router may have to share one with a route that should outrank it. Its
+ * rule then excludes that route's requests: see {@link #except}.
  *
  * @param labels this node's own routes for the host
  */
 record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> labels, List<Rival> rivals) {
 
-    /** Creates the ranking for one host, from the nodes' offers for it. */
+    /**
+     * Collects the routers of all nodes that compete for one host name, so that priorities can be chosen among them.
+     */
     static RouterPriorities of(NodeName self, EdgeScheme scheme, HostOffers host) {
         List<OfferedRoute> labels = host.routesOf(self).stream()
                 .filter(route -> route.leg(scheme).isPresent())
@@ -78,9 +81,9 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
     }
 
     /**
-     * Returns the rules that the route's routers must exclude, because priorities alone cannot express the order. These
-     * are the rules of higher routes that may share a priority with them, and of this node's labels of equal priority,
-     * whose requests two nodes would hand to and fro.
+     * Returns the rules whose requests Outrider's routers for this route must not match, where priorities alone cannot
+     * express the order. These are the rules of higher routes that may end up with the same priority, and those of
+     * local containers with equal priority, whose requests two nodes would otherwise forward to each other.
      */
     List<String> except(SharedRoute shared) {
         int claimed = claimed(shared);
@@ -95,8 +98,8 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
     }
 
     /**
-     * Returns the router that screens forwarded requests before the local container's router gets them; empty if the
-     * container's route does not depend on the visitor's address.
+     * Returns the router, ranked above the local container's, that refuses requests from nodes which did not handle the
+     * visitor's address as the route requires; empty if the route does not depend on that address.
      */
     Optional<RouteLeg.Guard> guard(SharedRoute shared) {
         return own(shared)
@@ -152,7 +155,7 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
                         other -> OfferLimits.isRule(other.rule(), shared.route().host()));
     }
 
-    /** Returns the routers with the next higher priority, except the route's own twins. */
+    /** Returns the routers whose priority is one step above the given one, except those of the route's own twins. */
     private Stream<Rival> nextAbove(SharedRoute shared, int priority) {
         int next = PriorityScale.above(priority);
         boolean twinThere = claims(shared).anyMatch(claim -> claim == next);

@@ -13,11 +13,11 @@ import org.bolabaden.outrider.registry.ServiceName;
  * A route as all nodes serve it, merged from the equal offers of its owners.
  *
  * @param name the name of the service that it becomes
- * @param owners the nodes that have the route, each with its offer; if none has it, those that had it last. With one
- *     copy at a time they are in the order of their turns
+ * @param owners the nodes that have the route, each with its offer; if none has it, those that had it last. With
+ *     {@code one-at-a-time} they are in failover order
  * @param apart the nodes that have another application under the same name, each with its offer
  * @param listed the nodes that services.yaml gives the host to; empty if it names none
- * @param copies the owners' setting for copies of the host
+ * @param copies the owners' {@code X-Outrider-Copies} setting for the host
  */
 record SharedRoute(
         ServiceName name,
@@ -49,7 +49,7 @@ record SharedRoute(
         return listed.isEmpty() ? List.copyOf(apart.keySet()) : List.of();
     }
 
-    /** Returns true if that node has the route, as an owner or with another application. */
+    /** Returns true if that node has a container with this route's rule, whether or not it was accepted as an owner. */
     boolean isClaimedBy(NodeName node) {
         return owners.containsKey(node) || apart.containsKey(node);
     }

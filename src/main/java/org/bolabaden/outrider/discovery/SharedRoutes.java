@@ -78,8 +78,8 @@ record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
     }
 
     /**
-     * Returns the claims of other containers that have the same rule as these twins, but lost the host name to them.
-     * Claims that were merely replaced are left out.
+     * Returns the claims of containers that have the same rule as these twins, but were refused the host name.
+     * Containers on dead nodes that have been replaced are left out.
      */
     private static List<Claim> apart(List<Claim> twins, List<Refusal> refused) {
         return refused.stream()

@@ -23,12 +23,12 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * The registry that runs: a service for each route that this node shares with the others, beside the services of the
- * files.
+ * The result of adding the discovered routes to the registry: one service for each shared route, beside those of
+ * services.yaml.
  *
  * @param routes the shared routes that this node serves
  * @param unserved the routes of other nodes that it refuses
- * @param refused the claims of all nodes that do not serve
+ * @param refused the containers, on any node, that were refused the host name they ask for
  * @param registry the files' registry plus the services of the routes; unchanged if nothing is discovered
  */
 record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Refusal> refused, Registry registry) {
@@ -101,7 +101,10 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Re
                 routes, unserved, all.refused(), with(files, discovered, forwarding(settings, hops, closed, known)));
     }
 
-    /** Keeps the highest refusing router for each rule and scheme, since several nodes may have such a router. */
+    /**
+     * Removes duplicates among the routers that refuse requests, keeping the highest priority for each rule and scheme.
+     * Several nodes may cause the same refusal.
+     */
     private static List<Forwarding.Closed> distinct(Stream<Forwarding.Closed> closed) {
         Map<String, Forwarding.Closed> first = new LinkedHashMap<>();
         closed.forEach(one -> first.merge(

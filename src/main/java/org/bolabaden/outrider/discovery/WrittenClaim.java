@@ -16,8 +16,9 @@ record WrittenClaim(Service service, String host) {
     }
 
     /**
-     * Returns true if that router gets the request before the service does. The order is the router planner's: guards
-     * first, then the user's routers, then patterns and catch-alls.
+     * Returns true if that router gets the request instead of this service of services.yaml. This mirrors the
+     * priorities that Outrider writes for Traefik: guarded services first, then the user's routers, then host patterns
+     * and catch-alls.
      */
     boolean losesTo(Candidate router) {
         boolean guarded = service.site().isGuarded()

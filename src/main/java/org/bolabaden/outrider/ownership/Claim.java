@@ -39,7 +39,7 @@ public record Claim(
     }
 
     /**
-     * The requests that a claim takes.
+     * Which requests for a host a container asks to serve.
      *
      * @param all whether the rule takes every request for the host
      * @param priorities its router's priority for each scheme that it serves
@@ -47,7 +47,7 @@ public record Claim(
     public record Requests(String rule, boolean all, Map<EdgeScheme, Integer> priorities) {}
 
     /**
-     * The protection of a claim's requests.
+     * The login and address restrictions in front of a container that claims a host.
      *
      * @param allowed the address ranges that it lets in; empty for all
      * @param middleware its login, or a middleware that may be one
@@ -100,7 +100,10 @@ public record Claim(
         return guard.letsInLike(other.guard);
     }
 
-    /** Returns true if both claims want the same requests. Labels of different kinds never share a host. */
+    /**
+     * Returns true if both containers want the same requests for the host. One with Traefik's labels always competes
+     * with one labelled {@code outrider.http}, since the two kinds never share a host.
+     */
     boolean competesWith(Claim other) {
         return source != other.source || hasRuleOf(other) || (requests.all() && other.requests.all());
     }
@@ -119,7 +122,10 @@ public record Claim(
         return own.containsKey(deciding) && own.get(deciding).equals(others.get(deciding));
     }
 
-    /** Returns true if the other claim gets requests that this one wants, as long as both exist. */
+    /**
+     * Returns true if this container loses requests to the other, a different application that wants them too: by a
+     * lower priority, or by being younger where priorities do not decide.
+     */
     boolean yieldsTo(Claim other) {
         boolean younger = OLDEST_FIRST.compare(this, other) > 0;
         boolean lower = requests.priorities().entrySet().stream()

@@ -18,9 +18,9 @@ final class HostContest {
     private final List<Refusal> refused = new ArrayList<>();
 
     /**
-     * Creates the contest.
+     * Prepares the decision on which containers serve one host name.
      *
-     * @param claims the oldest first
+     * @param claims the containers' claims to the host, the oldest first
      * @param listed the host's {@code nodes} in services.yaml
      */
     HostContest(List<Claim> claims, List<NodeName> listed, NodeStates nodes) {
@@ -49,8 +49,8 @@ final class HostContest {
     }
 
     /**
-     * Returns the oldest claim that still competes for the host. A container with a guard keeps competing while it
-     * restarts.
+     * Returns the oldest claim that still competes for the host. A stopped container with a guard still competes, so
+     * that it does not lose the host during a restart.
      */
     private Optional<Claim> firstOfItsKind() {
         List<Claim> running = running();
@@ -60,8 +60,9 @@ final class HostContest {
     }
 
     /**
-     * Keeps either the claims by Traefik's labels or those by Outrider's own labels, since the two never share a host.
-     * The kind that had the host first wins, unless all its nodes are dead and living containers replace theirs.
+     * Refuses either the containers with Traefik's labels or those with {@code outrider.http}, since the two kinds
+     * never share a host. The kind that had the host first wins, unless all its containers are on dead nodes and have
+     * been replaced.
      */
     private void keepOneKind(Claim first) {
         List<Claim> kind = running().stream()
@@ -85,9 +86,12 @@ final class HostContest {
     }
 
     /**
-     * Adds the claim to a group that serves together, starts a new group, or refuses the claim. Twins form a group, and
-     * so do the host's listed {@code nodes} that let in the same visitors. Without such a list, different applications
-     * may have the same rule if their priorities differ: as on one host, the higher one gets the requests.
+     * Adds a container's claim to a group of containers that serve a rule together, starts a new group, or refuses the
+     * claim.
+     *
+     * <p>Twins form a group. If services.yaml lists {@code nodes} for the host, so do containers with the same rule
+     * that let in the same visitors. Without that list, different applications may have the same rule if their
+     * priorities differ: as in a single Traefik, the higher one gets the requests.
      */
     private void enter(Claim claim, List<List<Claim>> groups) {
         Optional<List<Claim>> twins = groups.stream()

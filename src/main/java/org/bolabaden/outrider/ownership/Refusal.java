@@ -13,7 +13,7 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
     public enum Kind {
         /** services.yaml gives the host backends, or leaves it to each node. */
         WRITTEN,
-        /** The host's {@code nodes} lack the claim's node. */
+        /** The container's node is not in the host's {@code nodes} list in services.yaml. */
         NOT_LISTED,
         /** The host has another node's name in it. */
         NODE_NAME,
@@ -49,7 +49,7 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
                         + ", which keeps the name" + remedy);
     }
 
-    /** The entry of services.yaml that gives the host to the claim's node. */
+    /** Returns the line that the user can add to services.yaml to give the host to this container's node. */
     static String owner(Claim claim) {
         return "http: {" + claim.host() + ": {nodes: [" + claim.node() + "]}}";
     }

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  */
 record Succession(List<Claim> claims, NodeStates nodes) {
     /**
-     * Refuses each dead node's claim that a living container replaces. If that claim had a guard, the claims that had
-     * lost to it before the node died are refused too.
+     * Takes the host from each container on a dead node that a living container replaces. If the dead one had a guard,
+     * containers that had lost the host to it before the node died stay refused.
      */
     Stream<Refusal> refusals() {
         return claims.stream()
@@ -39,8 +39,8 @@ record Succession(List<Claim> claims, NodeStates nodes) {
     }
 
     /**
-     * Returns true if a claim that began after the node's death replaces the dead claim. A guarded path needs a router
-     * of its own, since a router for the whole host would open it.
+     * Returns true if the container of {@code claim} started after the node of {@code dead} died, and takes over its
+     * requests. A router for the whole host does not replace a guarded path, which it would open to everyone.
      */
     private boolean rescues(Claim claim, Claim dead) {
         return isAfterDeath(claim, dead)
@@ -48,8 +48,9 @@ record Succession(List<Claim> claims, NodeStates nodes) {
     }
 
     /**
-     * Refuses the dead node's claim in favour of its replacement. If it had a guard, the claims that had lost to it are
-     * refused too: they are older than the replacement, and would otherwise win the host.
+     * Gives the host of a dead node's container to its replacement, {@code heir}. If the dead one had a guard, the
+     * containers that had lost to it are refused too: they are older than the replacement, and would otherwise win the
+     * host.
      */
     private Stream<Refusal> passOn(Claim dead, Claim heir) {
         Stream<Refusal> keptOut = living().filter(claim -> dead.isGuarded() && !isAfterDeath(claim, dead))
@@ -59,8 +60,8 @@ record Succession(List<Claim> claims, NodeStates nodes) {
     }
 
     /**
-     * Returns true if the claim began after the dead claim's node died. If the dead claim has dead twins, the last
-     * death among them counts.
+     * Returns true if the container of {@code claim} appeared after the node of {@code dead} died. If twins of
+     * {@code dead} are on dead nodes too, the last death counts.
      */
     private boolean isAfterDeath(Claim claim, Claim dead) {
         return claims.stream()

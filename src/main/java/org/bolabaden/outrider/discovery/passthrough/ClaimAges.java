@@ -19,12 +19,15 @@ final class ClaimAges {
     private final Map<SniName, Instant> since = new HashMap<>();
     private final Map<SniName, Instant> gone = new HashMap<>();
 
-    /** Starts with the claims of an earlier process. */
+    /** Restores since when this node has had each TLS server name, from the claims that an earlier process saved. */
     ClaimAges(List<NameClaim> known) {
         known.forEach(claim -> since.put(claim.name(), claim.since()));
     }
 
-    /** Returns the claims, each with the time since which this node has had its name. */
+    /**
+     * Returns this node's claims to TLS server names, each stamped with the time since which it has had a router for
+     * the name.
+     */
     List<NameClaim> of(Collection<NameClaim> claims, Instant now) {
         Set<SniName> present = claims.stream().map(NameClaim::name).collect(Collectors.toSet());
         since.keySet().removeIf(name -> gone.getOrDefault(name, now).plus(KEPT).isBefore(now));

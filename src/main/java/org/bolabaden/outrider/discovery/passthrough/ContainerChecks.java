@@ -24,7 +24,10 @@ final class ContainerChecks {
 
     private record Result(boolean everReached, boolean reached, long due) {}
 
-    /** Makes the checks that are due, forgets all other containers, and returns those that are down. */
+    /**
+     * Checks those of the given containers whose connection check is due, and returns all that are down. Forgets
+     * containers that are not given.
+     */
     Set<Endpoint> down(Set<Endpoint> containers) {
         results.keySet().retainAll(containers);
         containers.forEach(container -> results.put(container, next(container)));

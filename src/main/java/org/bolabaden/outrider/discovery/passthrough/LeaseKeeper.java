@@ -13,7 +13,10 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.traefik.HopRouters;
 import org.bolabaden.outrider.traefik.PassedRouters;
 
-/** Keeps the leases on the disk and the routers in Traefik's directory, in the order that {@link Leases} depends on. For one thread. */
+/**
+ * Saves the leases (permissions between nodes to pass TLS connections through) and writes Traefik's pass-through
+ * routers, in the order that {@link Leases} needs to rule out loops. For one thread.
+ */
 final class LeaseKeeper {
     private static final long UNSEEN = -1;
 
@@ -46,7 +49,10 @@ final class LeaseKeeper {
         return fault;
     }
 
-    /** Returns true if the next step waits for Traefik to load the router file. Thread-safe. */
+    /**
+     * Returns true while this node waits for Traefik to drop pass-through routers that were removed from its file.
+     * Thread-safe.
+     */
     boolean awaitsTraefik() {
         return purging || !stored.leases().ending().isEmpty();
     }
@@ -60,7 +66,10 @@ final class LeaseKeeper {
         purging &= mark.isPresent();
     }
 
-    /** Advances the leases, writes the routers, and returns what happens to the connections for each name. */
+    /**
+     * Updates the pass-through leases, writes Traefik's routers for them, and returns where the connections for each
+     * TLS server name go.
+     */
     List<PassedName> follow(PassPlan plan, PortProofs.Known ways, List<NodeSettings.Template> templates, Instant now) {
         try {
             if (isPurging(templates)) {
@@ -82,8 +91,8 @@ final class LeaseKeeper {
     }
 
     /**
-     * Returns true while Traefik must still drop the routers of a file whose leases were lost. This process knows
-     * nothing of these routers, so it grants no lease until then.
+     * Removes the pass-through router file at the start if the saved leases for it were lost, and returns true until
+     * Traefik has dropped its routers. No lease is granted meanwhile, since these unknown routers could form a loop.
      */
     private boolean isPurging(List<NodeSettings.Template> templates) throws IOException {
         if (!begun && stored.leases().serial() == 0 && PassedRouters.passesOn(templates)) {

@@ -47,12 +47,12 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
     }
 
     /**
-     * The inputs of one step of the leases.
+     * The facts from which a node decides which pass-through leases to request, grant and end.
      *
-     * @param wanted the owners to which this node would pass each name
+     * @param wanted for each TLS server name, the owners to which this node would pass its connections
      * @param claimed the names that this node serves for the others
      * @param heard the leases that the other nodes last reported, however long ago; a missing node has left the fleet
-     * @param loaded {@link #retired} of the router file that Traefik was last seen with
+     * @param loaded the version of the router file that Traefik has loaded, which is a value of {@link #retired}
      */
     record Input(
             NodeName self,
@@ -61,7 +61,7 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
             Map<NodeName, Leases> heard,
             long loaded) {}
 
-    /** Returns the next state of the leases, or this one if nothing changes. */
+    /** Requests, grants and ends pass-through leases as the input requires. Returns this object if nothing changes. */
     Leases next(Input input, Instant now) {
         long step = Math.max(serial + 1, now.toEpochMilli());
         List<Lease> held = held(input);
@@ -83,8 +83,9 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
     }
 
     /**
-     * Returns true if a peer has granted this node a lease with a later serial than this node's. That happens after the
-     * state was lost, and only a report with a newer serial ends such grants.
+     * Returns true if a peer still grants this node a lease whose id is above this node's serial number, as after a
+     * loss of the state directory. The serial must then advance, because the peer ignores older reports and would keep
+     * the grant.
      */
     private boolean isBehindOwnGrants(Input input) {
         return input.heard().values().stream()
@@ -97,8 +98,8 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
     }
 
     /**
-     * Returns the leases that this node has granted and must keep: the peer still asks for them, or its last report is
-     * older than the lease and so cannot show that it has ended.
+     * Returns the pass-through leases that this node has granted and cannot end yet: the peer still asks for them, or
+     * its last report predates the lease.
      */
     private List<Lease> held(Input input) {
         Map<Lease.Key, Lease> requests = requests(input);
@@ -166,7 +167,10 @@ record Leases(long serial, List<Lease> asked, List<Lease> ending, List<Lease> gr
                 .collect(Collectors.groupingBy(Lease::name, Collectors.mapping(Lease::node, Collectors.toSet())));
     }
 
-    /** Returns the nodes whose leases on that name make the chain so long that this node must not ask for one. */
+    /**
+     * Returns the peers that may pass connections for this server name here after getting them from a third node. While
+     * there are any, this node must not pass them on, since a connection crosses three nodes at most.
+     */
     List<NodeName> blocking(SniName name) {
         return granted.stream()
                 .filter(grant -> grant.name().equals(name) && grant.depth() + 1 >= DEEPEST)

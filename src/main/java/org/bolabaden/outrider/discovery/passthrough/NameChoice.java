@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, OwnNames local, PassFleet fleet) {
 
     /**
-     * Returns true if this node serves the name itself. A TCP router yields to a twin while its container is down, or
-     * if services.yaml names other nodes. An HTTP router cannot yield.
+     * Returns true if a local container gets the connections for this TLS server name. With a TCP router, a serving
+     * twin gets them instead if the container is down or the name is assigned to other nodes. A host with client
+     * certificates is always served by its local container.
      */
     boolean isServedHere() {
         return own.filter(claim -> !(claim.standing() == NameClaim.Standing.DOWN || fleet.isRefused(fleet.self(), name))
@@ -62,7 +63,10 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
                 .map(router -> router + " takes the same name for HTTPS, and gets its connections");
     }
 
-    /** Returns the owners that this node asks for a lease, in the order of preference. */
+    /**
+     * Returns the owners to which this node would pass the TLS server name's connections, in order of preference. Each
+     * is asked for its permission (a lease).
+     */
     List<Claimant> wanted() {
         if (isServedHere() || whyNotPassed().isPresent()) {
             return List.of();
@@ -73,8 +77,8 @@ record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, 
     }
 
     /**
-     * Returns why this node would not pass the name's connections to any owner, even with a tested connection and a
-     * lease.
+     * Returns why this node cannot pass the TLS server name's connections through at all, even to an owner that is
+     * reachable and agrees.
      */
     Optional<String> whyNotPassed() {
         return whyNoRouter().or(() -> entryPoint().flatMap(this::refusal));

@@ -28,7 +28,7 @@ public record NameClaim(
         TCP
     }
 
-    /** What the other nodes do with the name. */
+    /** How the other nodes treat connections for a TLS server name that this node has a router for. */
     public enum Standing {
         /** The other nodes pass the name's connections through to this node. */
         SERVING,
@@ -36,7 +36,7 @@ public record NameClaim(
         DOWN,
         /** The name is not shared, and the other nodes close its connections. */
         KEPT,
-        /** Each node keeps the name to itself, so the other nodes ignore the claim. */
+        /** The TLS server name is for this node alone, and the other nodes act as if it had no router for it. */
         OWN
     }
 
@@ -44,7 +44,9 @@ public record NameClaim(
         return standing == Standing.SERVING || standing == Standing.DOWN;
     }
 
-    /** The rule of a TCP router that takes the same connections. */
+    /**
+     * Returns the Traefik TCP rule for this server name: {@code HostSNI}, and the further condition if there is one.
+     */
     String rule() {
         return rule(name) + (condition.isEmpty() ? "" : " && (" + condition + ")");
     }

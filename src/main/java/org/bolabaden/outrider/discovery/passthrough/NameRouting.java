@@ -35,8 +35,8 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
     }
 
     /**
-     * Returns the other node on whose behalf this node writes a router for the server name. It is empty if a local
-     * container has the name, even one that seems down, until a twin can take the connections.
+     * Returns the other node whose rule this node's TCP router for the server name copies. If a local container has the
+     * name, even one that seems down, it is empty until a twin can take the connections.
      */
     private Optional<Claimant> foreign() {
         return choice.own().isPresent()
@@ -70,8 +70,9 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
     }
 
     /**
-     * Returns the priority below which the pass-through router must beat this node's TCP routers. It must beat all of
-     * them if it stands for an HTTP router, as in Traefik, or if a twin takes over from the local container.
+     * Returns a priority limit: the pass-through router must outrank the local TCP routers below it. That is normally
+     * the owner's priority. There is no limit if the owner's router is an HTTP router, which Traefik prefers to TCP
+     * routers, or if a twin takes over from the local container.
      */
     private int rank(NameClaim claim) {
         return claim.kind() == NameClaim.Kind.CLIENT_CERTIFICATE || choice.own().isPresent()

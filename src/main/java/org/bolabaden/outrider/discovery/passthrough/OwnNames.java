@@ -34,7 +34,8 @@ public final class OwnNames {
     private final Set<String> judgedHttp = new HashSet<>();
 
     /**
-     * Judges a configuration of this node's Traefik. The claims have no age yet.
+     * Finds the TLS server names in this node's Traefik that other nodes may pass through to it. The time since which
+     * it has had each name is added later.
      *
      * @param visitors the entry point for HTTPS visitors
      */
@@ -108,8 +109,9 @@ public final class OwnNames {
         EntryPoint.Trust trust = at.settings().proxyProtocol();
         boolean trustsNone = !trust.insecure() && trust.trustedIps().isEmpty();
         if (trustsNone && at.port() != SniName.VISITORS) {
-            // The name is not shared at this entry point, which trusts no node and so may be internal. A router may be
-            // here only because routers without entryPoints listen everywhere.
+            // This entry point accepts the PROXY protocol from nobody and may be internal, so do not share the name
+            // here. Report that only if the visitors' entry point lacks the name, since routers without entryPoints
+            // listen everywhere.
             if (!claims.containsKey(new SniName(host, SniName.VISITORS))) {
                 policy.whyUntrusted(at.settings()).ifPresent(why -> keep(routers, why));
             }

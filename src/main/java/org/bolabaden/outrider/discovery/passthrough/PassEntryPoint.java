@@ -39,7 +39,10 @@ record PassEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Rout
         return all;
     }
 
-    /** Returns why no entry point of another node corresponds to that one; empty if the one at the same port does. */
+    /**
+     * Returns why connections cannot be passed through at this entry point; empty if they can. Nodes match their entry
+     * points by port, so it needs a port of its own and must not be bound to the loopback.
+     */
     static Optional<String> whyUnpaired(EntryPoint one, TraefikConfig config, Optional<String> visitors) {
         if (visitors.equals(Optional.of(one.name()))) {
             return Optional.empty();
@@ -93,7 +96,10 @@ record PassEntryPoint(int port, EntryPoint settings, List<Router> tcp, List<Rout
                 .toList();
     }
 
-    /** The HTTPS router that gets the host's connections before every TCP router: by its name, or from Traefik 3.7 by a wildcard. */
+    /**
+     * Returns an HTTPS router whose {@code Host} rule matches the host, exactly or (from Traefik 3.7) by a wildcard.
+     * Traefik prefers such a router to every TCP router.
+     */
     Optional<Router> httpsTaking(String host) {
         return https.stream()
                 .filter(router -> router.rule().stream()

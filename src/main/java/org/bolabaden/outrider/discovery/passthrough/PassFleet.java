@@ -26,12 +26,12 @@ public record PassFleet(
         List<String> addresses) {
 
     /**
-     * Another node and its passed names.
+     * Another node, with the TLS server names that it offers for passing through.
      *
      * @param edge the IP address and port of its entry point for visitors; empty while its name is not resolved
      * @param httpsHosts the claimed hosts for which it offers an HTTPS route
      * @param settings a text that changes with the settings of its entry points for visitors
-     * @param quiet whether its Traefik logs nothing for a proof
+     * @param quiet whether its Traefik logs nothing for a test connection
      */
     public record Peer(
             Optional<Endpoint> edge, PassedOffers offers, Set<String> httpsHosts, String settings, boolean quiet) {}
@@ -47,7 +47,7 @@ public record PassFleet(
         return all;
     }
 
-    /** The other nodes' claims of each name, in the order in which they get its connections. */
+    /** Returns for each TLS server name the other nodes that have a router for it, in order of preference. */
     Map<SniName, List<Claimant>> claimants() {
         return peers.entrySet().stream()
                 .flatMap(peer -> peer.getValue().offers().claims().stream()

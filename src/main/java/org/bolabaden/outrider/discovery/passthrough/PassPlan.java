@@ -14,13 +14,16 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.traefik.PassedRouters;
 
-/** The choices for all passed names, and the routers that follow from them. Pure. */
+/**
+ * Decides where this node passes the connections for each TLS server name, and makes the Traefik routers for that.
+ * Pure.
+ */
 final class PassPlan {
     private final OwnNames local;
     private final PassFleet fleet;
     private final List<NameChoice> choices;
 
-    /** The routers for Traefik, and what an operator sees of them. */
+    /** The pass-through routers for Traefik, and the state of each TLS server name as shown to the operator. */
     record Outcome(PassedRouters routers, List<PassedName> names) {}
 
     PassPlan(OwnNames local, List<NameClaim> claims, PassFleet fleet) {

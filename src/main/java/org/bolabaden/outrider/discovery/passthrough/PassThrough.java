@@ -75,7 +75,8 @@ public final class PassThrough implements AutoCloseable {
                 udpDue = false;
             }
         } catch (IOException unanswered) {
-            // The poller reports an API that fails, and the next second brings another try.
+            // Ignored: the poller of Traefik's API reports such failures itself, and calls this method again in a
+            // second.
         }
     }
 
@@ -88,7 +89,10 @@ public final class PassThrough implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns this node's claims and leases, for the other nodes. */
+    /**
+     * Returns what this node tells its peers about passing through: its TLS server names, and the leases that it
+     * requests and grants.
+     */
     public PassedOffers offers() {
         return new PassedOffers(checkedClaims(), keeper.stored().leases());
     }
@@ -108,7 +112,10 @@ public final class PassThrough implements AutoCloseable {
                 .isPresent();
     }
 
-    /** Brings leases and routers in line with the fleet. For one thread; waits for the disk. */
+    /**
+     * Updates this node's pass-through leases and Traefik routers from what the other nodes report. Blocks on disk
+     * writes; call it from one thread only.
+     */
     public void follow(PassFleet fleet, List<NodeSettings.Template> templates) {
         local.ifPresent(own -> {
             List<NameClaim> now = checkedClaims();
@@ -130,11 +137,13 @@ public final class PassThrough implements AutoCloseable {
         try {
             PassedRouters.keep(templates, Optional.empty());
         } catch (IOException stays) {
-            // The next turn tries again to remove the file.
+            // Ignored: the next call tries again to remove the router file.
         }
     }
 
-    /** Returns what happens to the connections for each passed name at this node. */
+    /**
+     * Returns for each TLS server name that is passed through where this node sends its connections, or why it cannot.
+     */
     public List<PassedName> names() {
         return names;
     }

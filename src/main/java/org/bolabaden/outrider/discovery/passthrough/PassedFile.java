@@ -13,7 +13,10 @@ import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.files.JsonFile;
 import org.bolabaden.outrider.registry.Endpoint;
 
-/** The leases and the proven ways on the disk: {@code passed.json} in the state directory. With it a restart changes no router. */
+/**
+ * The file {@code passed.json} in the state directory. It holds the pass-through leases and the peers' entry points
+ * that passed the connection test, so that a restart changes no router.
+ */
 record PassedFile(Path path) {
     private static final ObjectMapper JSON = new ObjectMapper();
 

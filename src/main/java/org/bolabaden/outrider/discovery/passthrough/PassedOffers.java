@@ -3,7 +3,10 @@ package org.bolabaden.outrider.discovery.passthrough;
 import java.util.List;
 import java.util.Objects;
 
-/** The claims and leases of passed names that a node sends to its peers. Immutable. */
+/**
+ * A node's report to its peers about passing through: the TLS server names that it has routers for, and the permissions
+ * to pass connections (leases) that it requests and grants. Immutable.
+ */
 public final class PassedOffers {
     /** The offers of a node without passed names, or of a release that passes nothing through. */
     public static final PassedOffers NONE = new PassedOffers(List.of(), Leases.NONE);

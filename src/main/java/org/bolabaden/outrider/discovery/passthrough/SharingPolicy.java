@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.traefik.model.EntryPoint;
 import org.bolabaden.outrider.traefik.model.Router;
 
-/** The decisions that passed names have in common with all other routes. */
+/** The rules for sharing HTTP routes with other nodes that also apply to TLS connections that are passed through. */
 public interface SharingPolicy {
     /** Returns why each node keeps the host to itself; empty if the host is shared. */
     Optional<String> whyOwn(String host);

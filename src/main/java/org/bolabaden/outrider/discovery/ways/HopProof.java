@@ -20,7 +20,10 @@ public record HopProof(Endpoint address, boolean door, boolean asNode, boolean c
         return new HopProof(address, true, true, false);
     }
 
-    /** Returns true if this proof lacks a property that the other one has, for the same address. */
+    /**
+     * Returns true if both connection test results are for the same address, and this one fails a part of the test that
+     * the other passed.
+     */
     boolean isWorseThan(HopProof other) {
         return address.equals(other.address)
                 && ((other.door && !door) || (other.asNode && !asNode) || (other.carries && !carries));

@@ -28,7 +28,10 @@ public record HopsFile(Path path) {
         return new HopsFile(stateDirectory.resolve("hops.json"));
     }
 
-    /** Reads the file. If it is missing or damaged, nothing is known and the ways are proven anew. */
+    /**
+     * Reads {@code hops.json}. If it is missing or damaged, the result is empty and the connections to the other nodes
+     * are tested anew.
+     */
     public KnownHops read() {
         try {
             return of(JsonFile.read(path));

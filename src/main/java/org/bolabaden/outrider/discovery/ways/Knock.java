@@ -29,7 +29,7 @@ public final class Knock {
 
     /** The way in which a proxy answered a TLS ClientHello. */
     enum Reply {
-        /** The answer was TLS, so none of Outrider's routers took the connection. */
+        /** The proxy answered with TLS, so none of Outrider's test routers took the connection. */
         TLS,
         /** The answer was HTTP: the ClientHello went to HAProxy, or the PROXY header before it was not understood. */
         HTTP,

@@ -34,7 +34,7 @@ public record KnownHops(
         faults = Map.copyOf(faults);
     }
 
-    /** Returns a copy without the key, for a node that cannot use the PROXY hop. */
+    /** Returns a copy without the secret that Traefik sends to HAProxy, which turns the PROXY hop off on this node. */
     public KnownHops withoutKey() {
         return new KnownHops("", resolved, proofs, listener, through, faults);
     }

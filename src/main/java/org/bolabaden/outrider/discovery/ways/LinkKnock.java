@@ -34,7 +34,7 @@ final class LinkKnock implements AutoCloseable {
         }
     }
 
-    /** Whether the edge has taken the connection; empty while it still may. */
+    /** Returns whether the other node's Traefik accepted the test connection; empty while the attempt is pending. */
     Optional<Boolean> outcome() {
         try {
             if (refused || channel.finishConnect()) {

@@ -18,8 +18,8 @@ import org.bolabaden.outrider.registry.NodeName;
 record LinkState(int misses, int contradicted, int passes, Optional<NodeName> detour) {
     static final int MISSES_UNTIL_UNREACHED = 2;
     static final int MISSES_UNTIL_DETOUR = 6;
-    // A detour lasts for this many good connections. The direct way is proven meanwhile, so that no guarded route is
-    // refused when the detour ends.
+    // Requests keep going through a third node until this many direct connections in a row have succeeded. That leaves
+    // time to test the direct hop, so that no guarded route is refused after the switch.
     static final int PASSES_UNTIL_DIRECT = 10;
 
     /** Restores the state of a link from the links that an earlier process saved. */
@@ -54,7 +54,9 @@ record LinkState(int misses, int contradicted, int passes, Optional<NodeName> de
         return misses >= MISSES_UNTIL_UNREACHED;
     }
 
-    /** Whether the next connections may change something, and should therefore follow each other quickly. */
+    /**
+     * Returns true if the link to the node seems to be failing or recovering, so that it should be tested more often.
+     */
     boolean isUnsettled() {
         return detour.isPresent() ? passes > 0 : contradicted > 0 || (misses > 0 && !isUnreached());
     }

@@ -23,7 +23,7 @@ public final class LinkWatch implements AutoCloseable {
     // A test connection may start this much before it is due. Otherwise a slightly early call would put it off until
     // the next call.
     private static final Duration LEEWAY = Duration.ofMillis(50);
-    // In a larger fleet the connections are further apart, so that a node makes no more than this many in a second.
+    // The usual limit of test connections a second. In a larger fleet each node is tested less often.
     private static final int NODES_A_SECOND = 10;
 
     private final Map<NodeName, Watched> watched = new TreeMap<>();
@@ -49,12 +49,15 @@ public final class LinkWatch implements AutoCloseable {
         }
     }
 
-    /** Starts with the links that an earlier process knew. */
+    /** Restores which nodes an earlier process could not reach directly, and through which nodes it reached them. */
     public LinkWatch(Links known) {
         this.links = known;
     }
 
-    /** Takes the outcome of earlier connections, begins those that are due, and returns what is known now. */
+    /**
+     * Collects the results of pending test connections, starts those that are due, and returns which nodes are
+     * unreachable or reached through a third node.
+     */
     public synchronized Links look(Map<NodeName, Other> others) {
         // With only one other node there is no third one for a detour, so no link is watched.
         Map<NodeName, Other> wanted = others.size() > 1 ? others : Map.of();

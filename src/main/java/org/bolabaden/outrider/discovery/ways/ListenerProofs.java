@@ -26,7 +26,8 @@ public final class ListenerProofs {
     private static final Duration BETWEEN_PINGS = Duration.ofMillis(900);
     private static final Duration BETWEEN_TRAEFIK_LOOKS = Duration.ofMinutes(5);
     private static final Duration QUICKLY = Duration.ofMillis(200);
-    // A failed proof is reported only after this time, since HAProxy and Traefik need a moment for their new files.
+    // A connection test must fail this long before it is reported, since HAProxy and Traefik need a moment to load new
+    // files.
     private static final Duration SETTLING = Duration.ofSeconds(10);
     private static final Duration SLOWLY = Duration.ofSeconds(10);
 
@@ -38,7 +39,7 @@ public final class ListenerProofs {
     private long traefikSeen = System.nanoTime() - BETWEEN_TRAEFIK_LOOKS.toNanos();
 
     /**
-     * The ways through this node's HAProxy that have to be proven.
+     * What to test: the other nodes' entry points that this node's Traefik should reach through its HAProxy.
      *
      * @param ownEdges where this node's Traefik may be reached
      * @param hosts for each entry point that takes the PROXY protocol, the names that its node offers there
@@ -47,7 +48,7 @@ public final class ListenerProofs {
 
     private record Retry(long failingSince, long due) {}
 
-    /** Starts with the entry points that an earlier process has proven. */
+    /** Starts with the peers' entry points that an earlier process reached through this node's HAProxy. */
     public ListenerProofs(Set<NodeDoor> known) {
         this.through = new TreeSet<>(known);
     }
@@ -60,7 +61,7 @@ public final class ListenerProofs {
         return Map.copyOf(faults);
     }
 
-    /** Returns the time until the next proof is due. */
+    /** Returns the time until a failed connection test through HAProxy is next repeated. */
     public Duration pause() {
         return Duration.ofNanos(retries.values().stream()
                 .mapToLong(retry -> retry.due() - System.nanoTime())
@@ -68,7 +69,7 @@ public final class ListenerProofs {
                 .orElse(Long.MAX_VALUE));
     }
 
-    /** Runs the proofs that are due. */
+    /** Runs the due tests of whether this node's Traefik reaches the peers' entry points through its HAProxy. */
     public void prove(Question question) {
         Stream.of(through, faults.keySet(), retries.keySet())
                 .forEach(doors -> doors.retainAll(question.hosts().keySet()));
@@ -81,7 +82,10 @@ public final class ListenerProofs {
                 .forEach(door -> fault(question, door).ifPresentOrElse(why -> failed(door, why), () -> passed(door)));
     }
 
-    /** Returns why the proven ways through HAProxy no longer hold; empty if they do. */
+    /**
+     * Checks that this node's HAProxy still answers and that Traefik still reaches it. Returns the fault that voids all
+     * earlier test results, if there is one.
+     */
     private Optional<String> lost(Question question) {
         long now = System.nanoTime();
         if (through.isEmpty() || now - pinged < BETWEEN_PINGS.toNanos()) {
@@ -102,7 +106,9 @@ public final class ListenerProofs {
                 .isEmpty();
     }
 
-    /** Records a failed proof, and schedules the next try after a tenth of the time for which it has been failing. */
+    /**
+     * Records a failed connection test, and schedules the next after a tenth of the time for which it has been failing.
+     */
     private void failed(NodeDoor door, String why) {
         long now = System.nanoTime();
         long since =

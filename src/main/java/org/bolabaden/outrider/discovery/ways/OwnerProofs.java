@@ -29,13 +29,16 @@ public final class OwnerProofs {
 
     private record Watched(Optional<Question> question, ProofSchedule schedule, long due) {}
 
-    /** Starts with the proofs of an earlier process. */
+    /** Starts with the connection test results that an earlier process saved. */
     public OwnerProofs(Map<NodeDoor, HopProof> known) {
         known.forEach((door, proof) ->
                 watched.put(door, new Watched(Optional.empty(), ProofSchedule.of(Optional.of(proof)), 0)));
     }
 
-    /** Runs the proofs that are due, forgets the ways that are not asked about, and returns the proofs that count. */
+    /**
+     * Runs the due connection tests for the given entry points, and returns the result in force for each. Forgets all
+     * other entry points.
+     */
     public Map<NodeDoor, HopProof> prove(Map<NodeDoor, Question> questions) {
         watched.keySet().retainAll(questions.keySet());
         questions.forEach(
@@ -45,7 +48,7 @@ public final class OwnerProofs {
         return proofs;
     }
 
-    /** Returns the time until the next proof is due. */
+    /** Returns the time until the next connection test is due. */
     public Duration pause() {
         return Duration.ofNanos(watched.values().stream()
                 .mapToLong(one -> one.due() - System.nanoTime())

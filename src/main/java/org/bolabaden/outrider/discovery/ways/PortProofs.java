@@ -12,8 +12,9 @@ import org.bolabaden.outrider.traefik.HopRouters;
 import org.bolabaden.outrider.traefik.PassedRouters;
 
 /**
- * Proves that the other nodes' entry points take the visitor's address with a passed connection, by
- * {@link PassedRouters}. It also watches the nodes that have a twin. It blocks, and is not thread-safe.
+ * Tests whether other nodes' entry points accept the visitor's address in a PROXY header, as passing TLS through
+ * requires. The test routers of {@link PassedRouters} answer there. A node is tested more often if a twin could take
+ * over from it. Blocks, and is not thread-safe.
  */
 public final class PortProofs {
     private static final String OTHER_SOURCE = "192.0.2.78";
@@ -38,16 +39,16 @@ public final class PortProofs {
     public record Question(String settings, boolean quiet, boolean watched) {}
 
     /**
-     * The results of the proofs.
+     * The results of the connection tests to other nodes' entry points.
      *
-     * @param proven the ways whose entry point believes the PROXY header; a way that falls silent stays among them
-     * @param silent the ways that did not answer their last try
+     * @param proven the entry points that trust this node's PROXY header; one that stops answering stays among them
+     * @param silent the entry points that did not answer their last test
      */
     public record Known(Set<Way> proven, Set<Way> silent) {}
 
     private record Tried(String settings, ProofSchedule schedule, boolean silent, long proofDue, long due) {}
 
-    /** Starts with the ways that an earlier process has proven. */
+    /** Starts with the peers' entry points that passed the connection test in an earlier process. */
     public PortProofs(Set<Way> proven) {
         proven.forEach(way -> tried.put(way, first(Optional.of(new HopProof(way.address(), true, true, true)))));
     }
@@ -56,7 +57,10 @@ public final class PortProofs {
         return new Tried("", ProofSchedule.of(proof), false, System.nanoTime(), System.nanoTime());
     }
 
-    /** Runs the proofs that are due, and forgets the ways that are not asked about. */
+    /**
+     * Runs the due connection tests for the given entry points, and returns the results. Forgets all other entry
+     * points.
+     */
     public Known prove(Map<Way, Question> questions) {
         tried.keySet().retainAll(questions.keySet());
         questions.forEach((way, question) ->
@@ -72,7 +76,7 @@ public final class PortProofs {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the time until the next proof is due. */
+    /** Returns the time until the next connection test is due. */
     public Duration pause() {
         return Duration.ofNanos(tried.values().stream()
                 .mapToLong(one -> one.due() - System.nanoTime())

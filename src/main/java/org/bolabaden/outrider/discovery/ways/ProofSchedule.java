@@ -15,8 +15,8 @@ import java.util.Optional;
  * @param misses how many tries in a row had no answer or an incomplete proof
  */
 record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
-    // How many worse test results in a row replace a better one. Few are enough if Outrider's test routers responded.
-    // If they did not, Traefik may only be late: it loads a file up to 2 s after the last one.
+    // How many worse results in a row it takes to discard a good connection test result. Few are enough if Outrider's
+    // test routers responded. If they did not, Traefik may not have loaded them yet, which can take 2 s.
     private static final int CLEAR_DOUBTS = 2;
     private static final int UNCLEAR_DOUBTS = 10;
     private static final int QUICK_TRIES = 12;
@@ -31,7 +31,7 @@ record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
     }
 
     /**
-     * Returns the schedule after one more try.
+     * Returns the schedule after one more connection test.
      *
      * @param found the result; empty if the node did not answer
      * @param wantsProxy whether both nodes are set up for the PROXY hop
@@ -51,9 +51,10 @@ record ProofSchedule(Optional<HopProof> proof, int doubts, int misses) {
     }
 
     /**
-     * The time until the next try. It doubles while the proof stays incomplete.
+     * Returns the time until the next connection test. While tests fail, it doubles up to a limit after some quick
+     * retries.
      *
-     * @param quiet whether the other node's Traefik logs nothing for a try
+     * @param quiet whether the other node's Traefik logs nothing for a test
      */
     Duration pause(boolean quiet) {
         if (doubts > 0) {
