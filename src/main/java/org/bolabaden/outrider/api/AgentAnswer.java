@@ -18,7 +18,7 @@ import org.bolabaden.outrider.registry.NodeName;
 final class AgentAnswer {
     private static final int WHOLE = 100;
     private static final int LONGEST_REASON = 200;
-    // This word ends a drain in HAProxy, but also any maintenance.
+    // In the reply to an agent check, "ready" ends a server's drain in HAProxy, but also maintenance set by hand.
     private static final String READY = "ready ";
 
     private AgentAnswer() {}

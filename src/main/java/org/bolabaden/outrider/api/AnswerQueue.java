@@ -36,8 +36,8 @@ final class AnswerQueue {
     }
 
     /**
-     * Continues a request when it is its turn and the client has read its earlier responses, so a client that reads
-     * nothing is sent little. Call it on the request's event loop.
+     * Queues a request until a slot for answering is free and the client has read its earlier responses, so a client
+     * that reads nothing is sent little. Call it on the request's event loop.
      */
     void await(RoutingContext context) {
         await(context, TAKING_MILLIS);
@@ -56,7 +56,7 @@ final class AnswerQueue {
         }
     }
 
-    /** Frees the turns of clients that disconnected before their response was complete. */
+    /** Frees the slots of requests whose clients disconnected mid-response, so that queued requests can run. */
     void forgetGone() {
         synchronized (this) {
             answered.removeIf(
@@ -80,7 +80,8 @@ final class AnswerQueue {
         }
         context.addEndHandler(ended -> done(context));
         context.addHeadersEndHandler(written -> {
-            // An event stream gives up its turn, because it never ends and costs almost nothing.
+            // An event stream frees its slot for the next queued request, because it never ends and costs almost
+            // nothing.
             if (isStream(context.response())) {
                 done(context);
             }

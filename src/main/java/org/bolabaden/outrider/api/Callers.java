@@ -87,8 +87,8 @@ class Callers {
 
     private static Optional<String> owner(InetSocketAddress client, InetSocketAddress server) {
         try {
-            // Read this process's sockets first: a check that gives up in between is then missing from the connection
-            // table too.
+            // List this process's sockets before reading the kernel's connection table. If the caller is one of this
+            // sidecar's own health checks and disconnects in between, it then counts as gone, not as a local user.
             Set<String> open = SocketOwners.openHere();
             SocketOwners owners = SocketOwners.read(client, server);
             if (owners.isEmpty()) {

@@ -131,7 +131,7 @@ class ConnectionLimit {
         AcceptedConnections.proven(channel(request.connection()));
     }
 
-    /** Continues a request when it is its turn. Call it on the request's event loop. */
+    /** Queues an API request, so that only a few are answered at once. Call it on the request's event loop. */
     void inTurn(RoutingContext context) {
         (context.request().path().equals(PeersResource.LOCAL) ? peers : turns).await(context);
     }

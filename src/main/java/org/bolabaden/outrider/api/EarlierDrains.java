@@ -31,8 +31,8 @@ final class EarlierDrains {
     }
 
     /**
-     * Starts to track the drains that are in force at the start, unless the state directory says that none is from an
-     * earlier release.
+     * Starts to track the current drains, which an earlier release may have sent to HAProxy's agent checks as
+     * {@code drain}. Tracks none if a marker file in the state directory says that all such drains are over.
      */
     static EarlierDrains at(Path stateDirectory, Drains inForce) {
         Path done = stateDirectory.resolve(FILE);
@@ -41,7 +41,10 @@ final class EarlierDrains {
         return earlier;
     }
 
-    /** Returns the tracked drains that ended within the last minute. */
+    /**
+     * Returns the drains from an earlier release that ended within the last minute. HAProxy's agent checks must be sent
+     * {@code ready} for them.
+     */
     Drains over(Drains inForce, Instant now) {
         if (left.isEmpty()) {
             return Drains.NONE;
@@ -68,7 +71,7 @@ final class EarlierDrains {
             try {
                 Files.createFile(done);
             } catch (IOException later) {
-                // Without the file, the next start simply tracks its drains again.
+                // Harmless: without the marker file, the next start again treats its drains as an earlier release's.
             }
         }
     }

@@ -58,8 +58,8 @@ class TokenCheck {
         }
         // Only a wrong bearer token counts as a guess, not a missing one or a browser that keeps sending its login.
         if (BearerToken.isBearer(presented) && isOneTooMany(request)) {
-            // A GET is refused without delay, because it holds a turn in the answer queue that the next request waits
-            // for.
+            // Refuse a GET without the usual delay for wrong tokens: only a few GETs are answered at once, so the delay
+            // would hold up other clients.
             throw new TooManyWrongTokensException(
                     Callers.address(request), request.method().equals(HttpMethod.GET));
         }

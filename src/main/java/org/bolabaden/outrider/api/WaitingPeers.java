@@ -78,7 +78,8 @@ class WaitingPeers {
     }
 
     /**
-     * Returns the ETag of a report. Its suffix depends only on the node's offers and the routes that it vouches for.
+     * Returns the ETag of this node's report to its peers. It ends in a hash of the offered routes and of which are
+     * healthy, so that a long poll can tell whether the peer already knows both.
      */
     static String tag(String content, NodeReport view) {
         return '"' + content + end(view.offers(), view.vouched());

@@ -18,7 +18,7 @@ final class Lacks {
 
     final List<String> ports = new ArrayList<>();
 
-    /** What the user has to decide, as a sentence each. */
+    /** Warnings about the user's Traefik, for problems where the user has to decide what to change. */
     final List<String> warnings = new ArrayList<>();
 
     boolean isEmpty() {

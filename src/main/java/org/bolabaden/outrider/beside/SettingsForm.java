@@ -16,7 +16,7 @@ enum SettingsForm {
         return this == YAML || this == TOML;
     }
 
-    /** The name of a setting, as the user finds it in this form. */
+    /** Spells a Traefik setting's name as a flag, an environment variable or a dotted key, according to this form. */
     String name(List<String> keys) {
         return switch (this) {
             case FLAGS -> "--" + String.join(".", keys);
@@ -25,7 +25,10 @@ enum SettingsForm {
         };
     }
 
-    /** The lines that make these settings. Settings below the same keys have to follow each other. */
+    /**
+     * Formats Traefik settings as lines of flags, environment variables, YAML or TOML. Settings with the same parent
+     * keys must be adjacent in the list.
+     */
     List<String> lines(List<LackedSetting> settings) {
         List<String> lines = new ArrayList<>();
         List<String> open = List.of();

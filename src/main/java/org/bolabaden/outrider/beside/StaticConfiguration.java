@@ -119,7 +119,7 @@ record StaticConfiguration(SettingsForm form, KeyTree tree, Optional<Path> file,
         return spelt;
     }
 
-    /** Returns true if the key is written, with whichever value. */
+    /** Returns true if Traefik's static configuration has this key, whatever its value. */
     boolean has(List<String> keys) {
         return !tree.at(keys.toArray(String[]::new)).node().isMissingNode();
     }

@@ -100,7 +100,7 @@ record TraefikContainer(JsonNode inspected) {
                 .toList();
     }
 
-    /** The innermost mount that has this path. */
+    /** Returns the mount that contains this path of the container; the innermost one if mounts are nested. */
     Optional<Mount> mountOf(Path path) {
         return mounts().stream()
                 .filter(mount -> path.startsWith(mount.target()))

@@ -11,7 +11,8 @@ import org.bolabaden.outrider.traefik.model.EntryPoint;
 /** What one Traefik lacks to be a node's, and how Outrider has to be set up beside it. */
 public final class TraefikNeeds {
     private static final int OLDEST = 3;
-    // Earlier releases know allowACMEByPass, but answer the challenges of other nodes themselves.
+    // The oldest Traefik that can use HTTP-01 in a fleet. Older ones accept allowACMEByPass, but answer the ACME
+    // challenges meant for other nodes themselves.
     private static final TraefikVersion SHARES_CHALLENGES = new TraefikVersion(3, 6, 10);
 
     private final Lacks lacks = new Lacks();

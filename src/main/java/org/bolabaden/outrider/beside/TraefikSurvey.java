@@ -9,15 +9,15 @@ import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.traefik.TraefikApi;
 import org.bolabaden.outrider.traefik.model.EntryPoint;
 
-/** Looks at this host's Traefik. */
+/** Inspects the user's own Traefik container on this host, for {@code outrider check-traefik}. */
 public record TraefikSurvey(DockerInspection docker) {
     private static final int USUAL_API_PORT = 8080;
 
     /**
-     * Asks Docker, and Traefik's API if that is open.
+     * Finds the changes that the user's Traefik needs, by asking Docker and, if it is open, Traefik's API.
      *
-     * @param container Traefik's, if the user has named it
-     * @param spare the host's directory for a Traefik that has none
+     * @param container the name of Traefik's container, if the user gave one
+     * @param spare the directory on the host for Outrider's files, if Traefik's file provider has none there
      * @throws IOException if Docker does not answer, or it is unknown what that Traefik needs
      */
     public TraefikNeeds needs(Optional<String> container, FleetAddresses fleet, Path spare) throws IOException {

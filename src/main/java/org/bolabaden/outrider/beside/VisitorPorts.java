@@ -35,7 +35,10 @@ record VisitorPorts(Optional<EntryPoint> secure, Optional<EntryPoint> plain, int
         return new VisitorPorts(secure, plain, reached(first, usual, traefik, address, lacks));
     }
 
-    /** The entry point to which the host's port leads. If that port is not published, it is the one that discovery takes. */
+    /**
+     * Returns the Traefik entry point that Docker publishes at this port of the host. If the port is not published,
+     * guesses as discovery does: by the usual name, else by the port number.
+     */
     private static Optional<EntryPoint> behind(
             int port, String usual, TraefikContainer traefik, Map<String, EntryPoint> all) {
         Optional<Integer> inside = traefik.ports().stream()

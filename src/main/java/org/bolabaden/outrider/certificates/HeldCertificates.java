@@ -22,7 +22,7 @@ import org.bolabaden.outrider.observe.EventSink;
  * This node's one certificate for each set of names, in memory and in the state directory. The class is thread-safe.
  */
 final class HeldCertificates {
-    // The limit on certificates. A fleet that has more has a fault.
+    // The most certificates that a node holds; those for further names are refused. Only a fault leads to so many.
     static final int MOST = 1_000;
 
     private final Path directory;

@@ -28,7 +28,7 @@ final class TraefikCertificateFile {
     static void write(Path rendered, List<KeyedCertificate> certificates, int port) throws IOException {
         Path file = CertificatePlaces.traefikFileBeside(rendered);
         if (certificates.isEmpty()) {
-            // Traefik refuses a file with an empty list, and with it the whole directory.
+            // Delete the file: Traefik would refuse an empty list of certificates, and with it the whole directory.
             Files.deleteIfExists(file);
             return;
         }

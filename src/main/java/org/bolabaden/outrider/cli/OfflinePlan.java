@@ -107,7 +107,7 @@ record OfflinePlan(
 
     /** Writes the output files in rounds, for a command that runs without a sidecar. */
     record Delivery(OfflinePlan offline, Outputs outputs, Outputs.Mode mode) {
-        /** Runs the first round and returns the state of each output. */
+        /** Makes the first attempt to write the rendered files, and returns the state of each. */
         List<OutputStatus> first() {
             return round(mode);
         }

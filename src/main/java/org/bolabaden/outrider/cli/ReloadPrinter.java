@@ -39,7 +39,7 @@ record ReloadPrinter(Terminal terminal, boolean json, boolean registry) {
         }
     }
 
-    /** Gets the state of the outputs again later, when a validate command may have ended. */
+    /** Gets the state of the rendered files again, for those whose validate command was still running. */
     private interface Later {
         Round next() throws IOException;
     }

@@ -51,7 +51,8 @@ final class RollbackCommand extends JsonCommand {
         if (!json()) {
             terminal.say("serving registry " + target + " until services.yaml changes");
         }
-        // The user asked for an earlier registry, so only outputs that are not live count as a failure.
+        // After a rollback the registry is meant to differ from services.yaml, so the command fails only if a rendered
+        // file did not take effect.
         ReloadPrinter printer = new ReloadPrinter(terminal, json(), false);
         try {
             SidecarClient sidecar = new SidecarClient(settings);

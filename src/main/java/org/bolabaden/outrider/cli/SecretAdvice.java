@@ -19,7 +19,8 @@ final class SecretAdvice {
     private SecretAdvice() {}
 
     static List<String> lines(NodeSettings settings, Registry registry) {
-        // Lint also runs as users who are not meant to read the secrets. Those cannot write the sidecar's state.
+        // Warn of unreadable secrets only if lint runs as the sidecar's user, recognised by write access to the state
+        // directory. Other users are not meant to read them.
         boolean asSidecar = Files.isWritable(settings.stateDir());
         List<String> lines = new ArrayList<>();
         SecretPaths.of(settings, registry)
@@ -38,7 +39,7 @@ final class SecretAdvice {
             }
             return doubts;
         } catch (NoSuchFileException elsewhere) {
-            // Lint also runs on machines that do not have the secrets.
+            // A missing file gets no warning, because lint also runs on machines that do not have the secrets.
             return List.of();
         } catch (AccessDeniedException denied) {
             return asSidecar

@@ -115,7 +115,7 @@ final class StatusCommand extends JsonCommand {
         StatusJson.Status status = Json.read(response, StatusJson.Status.class);
         List<ServiceJson.Service> services =
                 json() ? List.of() : client.list("/api/v1/services", ServiceJson.Service.class);
-        // An earlier release names no causes, so only its table shows what is wrong.
+        // Also print the full table for a sidecar of an earlier release, which sends no summary of what is wrong.
         boolean table = all || failed || watch || status.overview().isEmpty();
         return tell(
                 response,

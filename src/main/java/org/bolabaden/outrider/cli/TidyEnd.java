@@ -42,7 +42,8 @@ final class TidyEnd implements AutoCloseable {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException endsNow) {
-                // The shutdown has just begun. The hook will find that the work has ended.
+                // The JVM is already shutting down, so the hook cannot be removed. It will not wait: the work has
+                // ended.
                 return;
             }
         }

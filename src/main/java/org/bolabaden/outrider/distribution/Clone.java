@@ -136,7 +136,7 @@ final class Clone {
         return tree;
     }
 
-    /** Writes the files below the path into a directory, without any link. */
+    /** Exports the commit's files below the configured {@code path} into a directory, without creating any link. */
     void export(String commit, DistributionSettings.Git wanted, Path into) throws FetchException {
         Git.Call indexed =
                 call.with("GIT_INDEX_FILE", directory.resolve("export.index").toString());

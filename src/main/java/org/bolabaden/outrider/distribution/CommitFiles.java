@@ -17,7 +17,10 @@ import org.bolabaden.outrider.observe.PrintableText;
  * nothing, and its services would vanish without an error.
  */
 record CommitFiles(List<Entry> entries) {
-    /** The limits of a registry. A user who keeps more in the same repository must set {@code path}. */
+    /**
+     * The most files that a registry fetched from git may have. In a larger repository, {@code path} in
+     * distribution.yaml must name the registry's directory.
+     */
     static final int MOST_FILES = 10_000;
 
     static final long MOST_BYTES = 64L << 20;

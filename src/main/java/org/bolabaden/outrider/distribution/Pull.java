@@ -42,7 +42,7 @@ public final class Pull implements AutoCloseable {
 
     /** The result of a successful check of the branch. */
     public sealed interface Look {
-        /** The branch's commit. */
+        /** Returns the hash of the commit at the tip of the registry's git branch. */
         String commit();
 
         /** The branch's commit is the one that is already checked out. */

@@ -12,14 +12,14 @@ final class WorkRounds {
     private long begun;
     private long done;
 
-    /** Requests a round, and returns its number. */
+    /** Requests another run of the worker's task, and returns the number by which to wait for that run. */
     synchronized long ask() {
         wanted = begun + 1;
         return wanted;
     }
 
     /**
-     * Waits for the end of a round.
+     * Waits for the worker to finish the run with this number, but no longer than {@code longest}.
      *
      * @return whether it has ended
      */
@@ -31,7 +31,7 @@ final class WorkRounds {
         return done >= number;
     }
 
-    /** Returns whether a requested round has not begun yet. */
+    /** Returns whether a run of the worker's task was requested and has not begun yet. */
     synchronized boolean isAsked() {
         return wanted > begun;
     }

@@ -32,7 +32,8 @@ public final class Namesakes {
     private Map<String, Question> questions = Map.of();
 
     /**
-     * The state of the test of one record that has this node's name but another address.
+     * Tracks whether a DNS record with this node's name but another address belongs to a running machine. This node
+     * marks the record as leaving, and a running owner removes that mark.
      *
      * @param asked since when the record is marked as leaving
      * @param answered when that mark was last found removed
@@ -48,7 +49,8 @@ public final class Namesakes {
     }
 
     /**
-     * Returns the plan for each set, as {@link ZonePlanner#plan} does.
+     * Plans the changes to each DNS record set as {@link ZonePlanner#plan} does, but tests records with this node's
+     * name and an unknown address for a running owner instead of overwriting them.
      *
      * @param wait how long a running machine may take to read the zone
      */
@@ -102,8 +104,8 @@ public final class Namesakes {
     }
 
     /**
-     * Plans the next step for the DNS records that have this node's name but another address. A record that needs a
-     * change comes first, then a record whose machine has proved to be running.
+     * Plans the next step for DNS records that are marked with this node's name but have another address. With several
+     * such records, it prefers a step that changes the zone, then one that reports a second running machine.
      */
     private SetPlan asking(SetPlan plan, List<ZoneRecord> observed, Instant now, Duration wait) {
         List<SetPlan> steps = observed.stream()

@@ -90,7 +90,8 @@ public record ComposeProgram(List<List<String>> commands) {
                         .filter(key -> used.matcher(raw.path(key).toString()).find())
                         .forEach(key -> keys.withObjectProperty(ComposeService.AS_WRITTEN)
                                 .set(key, raw.path(key)));
-                // Compose does not show what a label file had before its variables were filled in.
+                // Assume that a label_file may use any of the unset variables, because Compose shows its labels only
+                // with the variables filled in.
                 if (keys.has("label_file")) {
                     keys.withObjectProperty(ComposeService.AS_WRITTEN)
                             .put(

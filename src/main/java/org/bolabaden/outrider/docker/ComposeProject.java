@@ -77,7 +77,7 @@ public record ComposeProject(List<Container> containers, List<String> unread) {
             files.forEach(file -> unread.addAll(file.unknownKeys()));
         }
         Map<String, ComposeService> services = new LinkedHashMap<>();
-        // A file that 'docker compose config' has printed holds only the services of the chosen profiles.
+        // Do not filter the output of 'docker compose config' by profile: it has only the chosen profiles' services.
         boolean chosen = files.stream().allMatch(ComposeFile::isResolved) && !isPlainFile(files);
         for (JsonNode tree : resolved.map(List::of)
                 .orElseGet(() -> files.stream().map(ComposeFile::tree).toList())) {

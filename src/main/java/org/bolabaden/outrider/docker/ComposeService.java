@@ -17,8 +17,8 @@ import org.bolabaden.outrider.docker.Container.Port;
  */
 final class ComposeService {
     /**
-     * The key under which a resolved service repeats, as they were written, those of its keys that use an unset
-     * variable.
+     * The extra key under which a Compose service keeps the original text of settings that use an unset variable, which
+     * {@code docker compose config} replaces by nothing.
      */
     static final String AS_WRITTEN = "x-outrider-as-written";
 
@@ -58,7 +58,7 @@ final class ComposeService {
         }
     }
 
-    /** Keeps the service out of services.yaml, for that reason. */
+    /** Makes {@code outrider import} skip this Compose service. Only the first reason given is kept. */
     void leaveOut(String reason) {
         unclear = unclear.or(() -> Optional.of(reason));
     }

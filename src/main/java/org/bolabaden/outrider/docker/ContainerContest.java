@@ -24,9 +24,10 @@ import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * Decides which pool of containers gets a name and a port that several want. A service of services.yaml keeps its name
- * and port, and so does the older pool: a new container takes nothing from one that serves. A younger pool gets a
- * longer name, but there is no other port for it. {@link NameOwners} decides who gets a host name. Pure.
+ * Settles conflicts over service names and ports between pools, which are the copies of one container across the nodes.
+ * A service of services.yaml wins, then the older pool, so a new container takes nothing from one that serves. The
+ * loser of a name gets a longer one, such as {@code PROJECT-NAME}; the loser of a port is not served.
+ * {@link NameOwners} decides who gets a host name. Pure.
  */
 final class ContainerContest {
     private final Registry registry;
@@ -51,7 +52,8 @@ final class ContainerContest {
         contest.lost.addAll(owned.contested());
         contest.refused.addAll(owned.refused());
         List<ContainerPool> pools = ContainerPool.of(owned.offers());
-        // Pools with host names are entered first, because a host name cannot be made longer to avoid a conflict.
+        // Name the HTTP services first: their name is their host name, while a TCP service can be renamed in a
+        // conflict.
         pools.stream()
                 .flatMap(pool -> pool.inItsPlace(pools, traefik.nodes()).stream())
                 .distinct()
@@ -65,7 +67,7 @@ final class ContainerContest {
         return List.copyOf(lost);
     }
 
-    /** The pools that become services: {@code http} first, and by name. */
+    /** Returns the groups of containers that become services, by service name: HTTP before TCP, each sorted by name. */
     Map<ServiceName, ContainerPool> served() {
         Map<ServiceName, ContainerPool> served = new LinkedHashMap<>();
         named.entrySet().stream()

@@ -24,13 +24,13 @@ record ContainerPool(List<Member> members, Instant since) {
     record Member(NodeName node, PublishedService offer) {}
 
     /**
-     * Groups the nodes' containers into pools, the oldest first. All nodes that have the same offers find the same
-     * order.
+     * Groups the containers of all nodes into one pool for each service, the oldest first. Nodes that know the same
+     * containers get the same order.
      */
     static List<ContainerPool> of(Map<NodeName, List<PublishedService>> offers) {
         Map<String, List<List<Member>>> byName = new TreeMap<>();
-        // Containers that name a project come first. One without a project may join their pool, but a pool that began
-        // with it could join two projects.
+        // Group the containers with a known Compose project first. One with an unknown project matches any, so a group
+        // that began with it could merge the containers of two projects.
         new TreeMap<>(offers)
                 .entrySet().stream()
                         .flatMap(node -> node.getValue().stream().map(offer -> new Member(node.getKey(), offer)))
@@ -81,9 +81,9 @@ record ContainerPool(List<Member> members, Instant since) {
     }
 
     /**
-     * Returns the pool that gets this pool's rank when names and ports are assigned: this pool, or the one that
-     * replaced it at the same port. It is empty if the replacement has another port, since that pool keeps its own
-     * rank.
+     * Returns the group of containers that inherits this group's seniority in conflicts over names and ports: this
+     * group itself, or the one that replaced it at the same port. Empty if the replacement has another port, since it
+     * then competes by its own age.
      */
     Optional<ContainerPool> inItsPlace(List<ContainerPool> pools, NodeStates nodes) {
         List<ContainerPool> successors = ended(nodes).isEmpty()
@@ -97,8 +97,9 @@ record ContainerPool(List<Member> members, Instant since) {
     }
 
     /**
-     * Whether this pool has ended and the other has come in its place: the same containers at another port, or others at this port. A pool
-     * that had wanted the port while this one ran is no successor, or clients would reach another database during each restart.
+     * Returns whether these containers are all gone and {@code other} replaces them: it is the same containers at
+     * another port, or containers that appeared at this port afterwards. Those that already wanted the port while these
+     * ran do not count, or clients would reach another database during each restart.
      */
     private boolean isReplacedBy(ContainerPool other, NodeStates nodes) {
         return ended(nodes)
@@ -110,7 +111,7 @@ record ContainerPool(List<Member> members, Instant since) {
                 .isPresent();
     }
 
-    /** Returns when the pool's last container went, or its node died; empty while one runs on a living node. */
+    /** Returns when the last of these containers stopped or lost its node; empty while one runs on a living node. */
     private Optional<Instant> ended(NodeStates nodes) {
         List<Instant> ends = members.stream()
                 .flatMap(member ->

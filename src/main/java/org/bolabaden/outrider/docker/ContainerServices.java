@@ -24,7 +24,8 @@ import org.bolabaden.outrider.registry.UpstreamTls;
 import org.bolabaden.outrider.registry.Weight;
 
 /**
- * Adds a service for each pool of containers that {@link ContainerContest} gives a name. Pure.
+ * Adds to the registry the services that containers publish by {@code outrider.tcp} or {@code outrider.http}, except
+ * those that {@link ContainerContest} refuses because their name or port is taken. Pure.
  *
  * @param self this node, as the registry calls it
  * @param ports the ports that are free on this node; HAProxy listens at no other

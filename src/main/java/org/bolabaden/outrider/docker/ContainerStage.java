@@ -52,10 +52,10 @@ public final class ContainerStage implements Stage, CauseSource {
     private boolean working;
 
     /**
-     * The services that the nodes' containers publish, and the hosts that this node's labels withhold.
+     * The services that the nodes' containers publish, and what this node's labels keep from being shared.
      *
-     * @param withheld the hosts and routers that this node does not share
-     * @param nodes the entries of services.yaml by which the nodes are named here
+     * @param withheld the host names and routers that this node does not share
+     * @param nodes the nodes of services.yaml when this snapshot was taken, to recognise those renamed since
      */
     private record Snapshot(KnownContainers known, List<String> withheld, Map<NodeName, Node> nodes) {
         Map<NodeName, List<PublishedService>> services(Registry now) {
@@ -115,7 +115,10 @@ public final class ContainerStage implements Stage, CauseSource {
         changed = follower;
     }
 
-    /** Sets the supplier of the claims that the nodes make by Traefik's labels. Call this before the start. */
+    /**
+     * Sets the source of the host names that the nodes serve by Traefik's labels, with which {@code outrider.http}
+     * labels may conflict. Call this before the start.
+     */
     public void competeWith(Supplier<HeardClaims> traefik) {
         claims = traefik;
     }

@@ -142,8 +142,8 @@ public final class DockerStage implements Stage {
             return;
         }
         leaving.remove(container);
-        // An event from before the last listing needs no new one, so forty containers that start at once are listed
-        // only a few times.
+        // List the containers again only if the event is newer than the last listing, so that forty containers that
+        // start at once cause only a few requests to Docker.
         if (time(event).isAfter(listedAt)) {
             list(api, version);
         }

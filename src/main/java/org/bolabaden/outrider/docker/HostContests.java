@@ -10,9 +10,9 @@ import org.bolabaden.outrider.overview.Cause;
 import org.bolabaden.outrider.ownership.Refusal;
 
 /**
- * The hosts that both Traefik's labels and {@code outrider.http} claim. Pure.
+ * The host names in conflict because both a Traefik label and an {@code outrider.http} label ask for them. Pure.
  *
- * @param reasons why one of them has lost, by host
+ * @param reasons for each host name, why the losing label was refused
  */
 record HostContests(Map<String, String> reasons) {
     static HostContests of(List<Refusal> lost) {

@@ -48,7 +48,8 @@ public record KnownContainers(Map<NodeName, List<PublishedService>> services, Se
             return new ContainerServices(files, files.nameOf(settings.node()), known.ports())
                     .with(known.services(), traefik);
         } catch (IOException unreadable) {
-            // The sidecar reports an unreadable file. A command goes on without the containers' services.
+            // A command goes on without the containers' services if containers.json is unreadable. The sidecar reports
+            // it.
             return files;
         }
     }

@@ -18,10 +18,11 @@ import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Section;
 
 /**
- * The containers with {@code outrider.http}, as {@link NameOwners} judges them beside Traefik's labels. Pure.
+ * Which containers get the host name in their {@code outrider.http} label. {@link NameOwners} decides that, also
+ * against Traefik labels that ask for the same name. Pure.
  *
- * @param offers the nodes' containers, without the containers that do not own their host
- * @param refusals the refusals among all claims for their hosts
+ * @param offers each node's containers, without those that were refused their host name
+ * @param refusals the refused requests for these host names, from either kind of label
  */
 record PublishedHosts(Map<NodeName, List<PublishedService>> offers, List<Refusal> refusals) {
     static PublishedHosts of(Registry registry, Map<NodeName, List<PublishedService>> offers, HeardClaims traefik) {

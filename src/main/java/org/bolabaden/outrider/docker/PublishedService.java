@@ -13,8 +13,8 @@ import org.bolabaden.outrider.registry.Section;
  * @param port the port at which clients reach it on every node; 0 in {@code http}
  * @param published its published port on its own node
  * @param gone when it stopped; empty while it runs
- * @param project its Compose project, or "" outside of one. Empty stands for any project: in {@code http}, where the
- *     host name says which containers belong together, and from a release that does not report it
+ * @param project its Compose project, or "" outside of one. An empty Optional matches any project: it is used in
+ *     {@code http}, where the host name says which containers belong together, and for a release that reports none
  * @param since when its node first saw it; the epoch from a release that does not report it
  * @param unknownKeys the keys from another node's release that this release does not know; if there are any, the
  *     container is not served
@@ -48,7 +48,7 @@ public record PublishedService(
         this(section, name, port, published, gone, project, since, List.of());
     }
 
-    /** Creates a service that belongs to any project and has always been there. */
+    /** Creates a container's service that matches any Compose project, and counts as first seen at the epoch. */
     public PublishedService(Section section, String name, int port, int published, Optional<Instant> gone) {
         this(section, name, port, published, gone, Optional.empty(), Instant.EPOCH);
     }

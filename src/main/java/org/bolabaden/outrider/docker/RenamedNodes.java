@@ -5,11 +5,17 @@ import java.util.TreeMap;
 import org.bolabaden.outrider.registry.Node;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** Recognises a renamed node by its address, so that its containers stay known until it is heard under its new name. Pure. */
+/**
+ * Recognises by its address a node that was renamed in services.yaml, so that its containers stay known until it
+ * reports them under its new name. Pure.
+ */
 final class RenamedNodes {
     private RenamedNodes() {}
 
-    /** Returns the nodes' values under the names that the nodes have after a change of services.yaml. */
+    /**
+     * Returns a copy of the map with each renamed node's entry moved to its new name. The entry of a node that had an
+     * address and was removed from services.yaml is dropped.
+     */
     static <T> Map<NodeName, T> carry(Map<NodeName, T> byNode, Map<NodeName, Node> before, Map<NodeName, Node> after) {
         Map<NodeName, T> carried = new TreeMap<>(byNode);
         byNode.forEach((former, value) -> {

@@ -29,7 +29,10 @@ final class EdgeLooks {
     private final Function<String, EdgeAnswer> edge;
     private final Map<String, Look> looks = new HashMap<>();
 
-    /** The last test of a name. The pause is the time until its next test, if the name stays in doubt. */
+    /**
+     * The last TLS handshake with the proxy for one host name: its result, its time, and the pause before the next one
+     * if the result is still likely to change.
+     */
     private record Look(EdgeAnswer answer, long at, long pause) {}
 
     EdgeLooks(Function<String, EdgeAnswer> edge) {
@@ -37,7 +40,8 @@ final class EdgeLooks {
     }
 
     /**
-     * Tests the names that are due, and returns the results for all names.
+     * Makes a TLS handshake with the proxy for each host name that is due for one, and returns the latest results for
+     * all names.
      *
      * @param doubted the names whose last result is likely to change
      * @param now the current {@link System#nanoTime}
@@ -65,8 +69,8 @@ final class EdgeLooks {
     }
 
     /**
-     * Tests a second name to learn whether the proxy itself is down. The first may be passed through to a backend that
-     * is down.
+     * After a TLS handshake got no answer, tries a second host name to learn whether the proxy itself is down. The
+     * first may be passed through to a backend that is down.
      */
     private boolean isDown(String silent) {
         return looks.keySet().stream()
@@ -88,7 +92,10 @@ final class EdgeLooks {
         }
     }
 
-    /** Makes doubted names due again soon, after the proxy was given new certificates. */
+    /**
+     * Resets the backoff between TLS handshakes after the proxy was given new certificates, so that host names with a
+     * missing or outdated certificate are tested again soon.
+     */
     void hurry(long now) {
         looks.replaceAll((name, look) -> new Look(look.answer(), now, FIRST_PAUSE));
     }

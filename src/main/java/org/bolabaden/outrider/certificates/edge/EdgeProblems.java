@@ -25,7 +25,10 @@ final class EdgeProblems {
         return Stream.concat(ending, ignored).toList();
     }
 
-    /** Returns the subject of a certificate's problem, which is the same before and after it expires. */
+    /**
+     * Returns the text that identifies a certificate in a reported problem. It does not change at expiry, so that
+     * "expires soon" and "has expired" are one problem.
+     */
     static String subject(ShownCertificate certificate) {
         return "certificate for " + certificate.names().names().getFirst() + " until " + certificate.notAfter();
     }

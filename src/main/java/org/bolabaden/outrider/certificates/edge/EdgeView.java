@@ -40,8 +40,8 @@ record EdgeView(
     }
 
     /**
-     * Returns whether a name's last result is likely to change: there was none, it is bad, or this node holds a newer
-     * certificate.
+     * Returns whether the proxy's certificate for a host name should be tested again soon: the proxy did not answer,
+     * presents an expired one, or presents none or an older one although this node holds a better one.
      */
     boolean doubts(String name) {
         return switch (answer(name)) {

@@ -57,8 +57,8 @@ public final class EdgeWatch implements Stage, CauseSource {
     private volatile Found found;
 
     /**
-     * The last view of the proxy's certificates, and the names that have lacked the fleet's certificate for longer than
-     * the grace period.
+     * The certificates that the proxy last presented, and the host names for which it has failed to present the fleet's
+     * certificate for longer than the grace period.
      */
     private record Found(EdgeView view, Set<String> missing) {}
 
@@ -155,7 +155,10 @@ public final class EdgeWatch implements Stage, CauseSource {
         return problems.present();
     }
 
-    /** Omits expired certificates, because the front door check reports those with the names that they break. */
+    /**
+     * Returns the certificate problems for {@code outrider status}. Expired certificates are left out, because
+     * {@code health_checks.front_door} reports them with the host names that they break.
+     */
     @Override
     public List<Cause> causes(Instant now) {
         Set<String> expired = shown().keySet().stream()

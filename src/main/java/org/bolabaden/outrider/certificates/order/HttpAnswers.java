@@ -10,8 +10,9 @@ import org.bolabaden.outrider.names.HostResolver;
 import org.bolabaden.outrider.traefik.ChallengeRouters;
 
 /**
- * Answers HTTP-01. Every node does that by itself once it has heard the claim ({@link ChallengeListener}), so this
- * class only tests it as the authority will: a token is fetched from each address that the name has in DNS.
+ * Tests an ACME HTTP-01 challenge as the authority will, by fetching a token from each address that the name has in
+ * DNS. Nothing has to be published: every node's {@link ChallengeListener} answers once that node has heard of the
+ * order.
  */
 final class HttpAnswers implements ChallengeAnswers {
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -23,7 +24,7 @@ final class HttpAnswers implements ChallengeAnswers {
     private final boolean insisting;
 
     /**
-     * Creates the answers for one name.
+     * Prepares the self-test of the HTTP-01 challenge for one host name.
      *
      * @param insisting whether to order even if the test fails, as long as the authority might succeed: a dead node may
      *     stay in DNS forever, and many routers do not let a node reach its own public address

@@ -13,8 +13,9 @@ final class OpenChallenges {
     private OpenChallenges() {}
 
     /**
-     * Maps each name to the thumbprint of the account that has claimed it. Of two claims, the one that will proceed
-     * wins. This node's clock is not used, so a wrong clock cannot block a challenge.
+     * Maps each host name with an announced HTTP-01 order to the thumbprint of the ordering node's ACME account. If two
+     * nodes announced one, the node that goes first counts. This node's clock is not used, so a wrong clock cannot
+     * block a challenge.
      */
     static SortedMap<String, String> of(OrderReport own, List<OrderReport> peers) {
         SortedMap<String, OrderReport> claimants = new TreeMap<>();

@@ -20,9 +20,9 @@ import org.bolabaden.outrider.certificates.NameSet;
  * One node's state and decisions in ordering certificates. It does no I/O: the time and all facts come in as arguments.
  * The class is thread-safe.
  *
- * <p>A node whose turn has come {@linkplain #claim claims} the sets, waits until its peers can have heard that, and
- * then takes the {@linkplain #next next} set as long as no peer's claim takes precedence. It ends each with
- * {@link #issued} or {@link #failed}.
+ * <p>A node first {@linkplain #claim announces} the certificates that it will order, and waits until its peers can have
+ * heard that. It then orders {@linkplain #next one after another}, skipping those for which a peer's announcement takes
+ * precedence. Each order ends with {@link #issued} or {@link #failed}.
  */
 final class OrderBook {
     // A node announces only a few certificate orders at a time, because it may place all of them before its peers have
@@ -46,8 +46,8 @@ final class OrderBook {
     private Instant ordersPaidAt = Instant.EPOCH;
 
     /**
-     * Continues from the state that an earlier process saved. An order that it had begun may have been issued, and
-     * counts as issued.
+     * Continues from the state that an earlier process saved. A certificate that it was still ordering counts as
+     * issued, because the authority may have issued it.
      */
     OrderBook(OrderReport saved) {
         identity = saved;
@@ -58,7 +58,7 @@ final class OrderBook {
                         .forEach(set -> memory.failed(set.names(), false, OrderException.interrupted(), last.since())));
     }
 
-    /** Updates the book with the current certificates, wanted names and peers' reports. */
+    /** Updates which certificates are needed and due, from those held, the wanted names and the peers' reports. */
     synchronized void see(OrderInput latest, Instant now) {
         Map<NameSet, CertificateFacts> before = input.held();
         input = latest;
@@ -140,7 +140,7 @@ final class OrderBook {
                 .orElse(Instant.EPOCH);
     }
 
-    /** Returns the sets that it is this node's turn to order. */
+    /** Returns the certificates that this node may order now, the longest-waiting first. */
     synchronized List<WantedSet> ready(Instant now) {
         return turns(now).entrySet().stream()
                 .filter(turn -> !turn.getValue().at().isAfter(now))
@@ -149,7 +149,7 @@ final class OrderBook {
                 .toList();
     }
 
-    /** Marks the matching sets to be ordered once by this node, whether or not they are due. */
+    /** Makes this node order the matching certificates once, even if they are not due, and returns their names. */
     synchronized List<NameSet> force(Predicate<NameSet> meant) {
         List<NameSet> sets =
                 able(needed.stream()).stream().filter(meant).sorted().toList();
@@ -171,7 +171,10 @@ final class OrderBook {
         return claim.isPresent();
     }
 
-    /** Returns the next claimed set to order, or empty if the claim is over. */
+    /**
+     * Returns the next certificate to order among those that this node announced to its peers. Empty if none is left,
+     * or the announcement is too old to begin another order.
+     */
     synchronized Optional<WantedSet> next(Instant now) {
         OrderReport own = report();
         claim = claim.filter(held -> now.isBefore(held.since().plus(LATEST_BEGIN)))
@@ -227,7 +230,7 @@ final class OrderBook {
         claim = claim.flatMap(held -> held.keeping(set -> !set.equals(names)));
     }
 
-    /** Releases the sets that are still claimed. */
+    /** Withdraws this node's announcement of certificate orders, so that its peers no longer wait for it. */
     synchronized void release() {
         asking = false;
         claim = Optional.empty();

@@ -8,11 +8,11 @@ import java.util.function.Predicate;
 import org.bolabaden.outrider.certificates.NameSet;
 
 /**
- * A node's announcement that it is ordering some sets now. It is not a lock: it expires by itself, and counts only
- * while its node answers.
+ * A node's announcement to its peers that it is ordering some certificates now. It is not a lock: it expires by itself,
+ * and counts only while its node answers.
  *
- * @param begun whether the time for competing claims is over
- * @param sets the sets that are left; the first is being ordered
+ * @param begun whether the node has finished waiting for competing announcements
+ * @param sets the certificates that are left; the first is being ordered
  */
 record OrderClaim(Instant since, boolean begun, List<WantedSet> sets) {
     /** How long the other nodes wait for a node that orders. */
@@ -30,7 +30,7 @@ record OrderClaim(Instant since, boolean begun, List<WantedSet> sets) {
         return new OrderClaim(since, true, sets);
     }
 
-    /** Returns the claim with only the matching sets, or empty if none is left. */
+    /** Returns this announcement of orders with only the matching certificates, or empty if none is left. */
     Optional<OrderClaim> keeping(Predicate<NameSet> kept) {
         List<WantedSet> left =
                 sets.stream().filter(set -> kept.test(set.names())).toList();

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.registry.CertificateSettings;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * Keeps a node's {@link OrderBook} in step with the fleet, the disk and the peers, for one authority. The class is
- * thread-safe.
+ * Does the I/O for the {@link OrderBook}, which decides on certificate orders at one ACME authority: feeds it the
+ * fleet's state, saves its own state, and publishes that to the peers. The class is thread-safe.
  */
 final class OrderDesk {
     private final CertificateSettings settings;
@@ -67,7 +67,10 @@ final class OrderDesk {
         return book;
     }
 
-    /** Updates the order book with the current facts, then saves its state and publishes it to the peers. */
+    /**
+     * Updates the state of this node's certificate orders from the held certificates and the peers' reports, then saves
+     * it and publishes it to the peers.
+     */
     synchronized void refresh() {
         List<CertificateReport> peerReports = fleet.peers().stream()
                 .filter(peer -> peer.contact() == PeerCertificates.Contact.UP)

@@ -39,7 +39,10 @@ final class OrderEvents {
         }
     }
 
-    /** Takes the sets that still have a failure, and emits a recovery event when no reported failure is left. */
+    /**
+     * Emits {@code certificate_order_recovered} once none of the orders that were reported as failed is among the given
+     * ones, which still fail.
+     */
     void failing(Set<NameSet> sets) {
         if (told.keySet().retainAll(sets) && told.isEmpty()) {
             events.emit(Event.info("certificate_order_recovered").reason("no order that failed here is open any more"));

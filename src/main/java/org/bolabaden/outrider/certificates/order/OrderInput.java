@@ -10,9 +10,9 @@ import org.bolabaden.outrider.certificates.NameSet;
 import org.bolabaden.outrider.certificates.NewestValid;
 
 /**
- * What a node knows when it decides about orders, besides its own {@link OrderReport}.
+ * What a node knows when it decides which certificates to order, besides its own {@link OrderReport}.
  *
- * @param wanted the sets that this node's registry and discovery need
+ * @param wanted the certificates that this node's registry and discovery need
  * @param held the certificates that this node holds
  * @param heldByPeers the certificates of the peers that answer
  * @param peers the reports of those peers that also order
@@ -29,7 +29,10 @@ record OrderInput(
         return Optional.ofNullable(held.get(names));
     }
 
-    /** The wanted sets, without those whose names another certificate covers or is about to cover. */
+    /**
+     * Returns the wanted certificates, except those whose names are covered by another valid certificate or by a
+     * wildcard that a peer will order.
+     */
     List<WantedSet> needed(Instant now) {
         List<NameSet> others = Stream.concat(held.values().stream(), heldByPeers.stream())
                 .filter(one -> NewestValid.isValid(one, now) && now.isBefore(RenewalTime.lastCall(one)))
@@ -45,8 +48,8 @@ record OrderInput(
     }
 
     /**
-     * Returns whether a peer with {@code dns:} orders a wildcard that covers the name, which this node could only order
-     * singly.
+     * Returns whether this node can skip the certificate for a single host name, because a peer with {@code dns:}
+     * orders a wildcard that covers it.
      */
     private boolean isLeftToAPeer(NameSet single) {
         String name = single.names().getFirst();

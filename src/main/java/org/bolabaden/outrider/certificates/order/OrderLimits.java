@@ -84,8 +84,8 @@ final class OrderLimits {
     }
 
     /**
-     * Allows one certificate a day for a set, whatever a clock or a renewal window says. It allows one sooner only if
-     * the held certificate would not last.
+     * Returns the earliest time for another certificate with the same names, whatever a clock or a renewal window says:
+     * a day after the last was issued, or a quarter of the way from then to the held one's expiry if that is sooner.
      */
     private static Optional<OrderTurn> spacing(SetHistory history, CertificateFacts held) {
         return history.lastIssued()

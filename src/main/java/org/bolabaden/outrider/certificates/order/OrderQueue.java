@@ -37,7 +37,10 @@ final class OrderQueue {
         this.now = now;
     }
 
-    /** Returns this node's turn for a set that it has seen as due since the given time. */
+    /**
+     * Returns when this node may order the certificate that it has seen as due since {@code noticed}, allowing for rate
+     * limits and for the nodes that go first.
+     */
     OrderTurn turn(Instant noticed) {
         OrderTurn from = new OrderTurn(noticed, "it is due")
                 .orLater(new OrderTurn(own.historyOf(names).lastIssued().orElse(noticed), "it is due"))
@@ -54,7 +57,7 @@ final class OrderQueue {
         return afterRivals(ownRetry().map(mine::orLater).orElse(mine));
     }
 
-    /** Returns this node's turn for a set whose renewal an operator has forced here. */
+    /** Returns when this node may order a certificate whose renewal an operator has forced here. */
     OrderTurn forcedTurn() {
         return afterRivals(new OrderTurn(now, "its renewal was asked for")
                 .orLater(OrderLimits.earliest(names, own, input.heldFor(names), true)));

@@ -11,15 +11,15 @@ import org.bolabaden.outrider.files.Sha256;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
- * A node's report on its orders, which it sends to its peers and saves on disk. All instants are by the authority's
- * clock.
+ * A node's report on its certificate orders, which it sends to its peers and saves on disk. All instants are by the
+ * ACME authority's clock.
  *
  * @param node the node's own name
  * @param authority the ACME directory that the history refers to
  * @param thumbprint the thumbprint of the node's account, with which every node can answer that account's challenges of
  *     HTTP-01
- * @param able the sets that the node wants and has a way to prove
- * @param stuck the sets whose last attempts failed at this node before the authority counted anything
+ * @param able the certificates that the node wants and whose ACME challenges it can answer
+ * @param stuck the certificates whose last orders failed at this node without counting against a rate limit
  * @param history the whole fleet's history, so that it outlives the node that ordered
  */
 record OrderReport(
@@ -53,7 +53,10 @@ record OrderReport(
         return claim.filter(held -> held.has(names) && now.isBefore(held.end()));
     }
 
-    /** The node's place in the queue for a set. Each set has another queue, which spreads the orders over the nodes. */
+    /**
+     * Returns the hash by which nodes are sorted to decide which orders a certificate first. It differs for each
+     * certificate, which spreads the orders over the nodes.
+     */
     String place(NameSet names) {
         return HexFormat.of().formatHex(Sha256.digest().digest((names + " " + node).getBytes(StandardCharsets.UTF_8)));
     }

@@ -28,7 +28,8 @@ final class OrderReportJson {
     private static final int LONGEST_TEXT = 500;
     private static final int MOST_CLAIMED = 100;
     private static final long LAST_SECOND = 100_000_000_000L;
-    // The limit keeps a report small. Peers do not wait for this node to order a set that is left out.
+    // Limits the certificates listed in the report to peers, to keep it small. Peers do not wait for this node to order
+    // one that is left out.
     private static final int MOST_SETS = 300;
     // Only this many failures include their texts, or the report would be too large. The others keep their count and
     // times.

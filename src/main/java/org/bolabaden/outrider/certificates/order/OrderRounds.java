@@ -13,8 +13,8 @@ import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * Does the slow work of ordering: asks the authority, claims the sets whose turn has come, and orders them. It blocks
- * the single thread that uses it.
+ * Does the slow work of ordering certificates: queries the ACME authority, announces to the peers which certificates
+ * this node will order, and orders them. It blocks the single thread that uses it.
  */
 final class OrderRounds {
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
@@ -90,8 +90,8 @@ final class OrderRounds {
         try {
             publishClaims(desk);
             if (!fleet.peers().isEmpty()) {
-                // Wait long enough for this claim to reach each peer, and for any earlier claim of a peer to arrive
-                // here.
+                // Wait until each peer can have heard which certificates this node is about to order, and any earlier
+                // such announcement of a peer can have arrived here.
                 Thread.sleep(settings.peers().interval().multipliedBy(2).plusMillis(500));
             }
             desk.refresh();

@@ -51,7 +51,10 @@ final class ServedNames {
                         () -> service.hosts().stream().map(host -> host.text().replaceFirst("^[^.]*\\*[^.]*", "*")));
     }
 
-    /** Returns the names by which peers reach this node's own backends, such as {@code https://SERVICE.NODE}. */
+    /**
+     * Returns the host names of the form {@code SERVICE.NODE} in the registry's HTTPS backends, where NODE is this
+     * node. Peers connect to these names, so they need a certificate.
+     */
     private static Stream<String> edgesOfThisNode(Configuration running) {
         NodeName self = running.registry().nameOf(running.settings().node());
         return running.registry().services().values().stream()

@@ -3,7 +3,7 @@ package org.bolabaden.outrider.cli.demo;
 import java.io.IOException;
 import java.util.List;
 
-/** The three nodes with one kind of proxy. */
+/** The demo's three nodes, which all run Traefik or all run HAProxy. */
 sealed interface DemoFleet permits HaproxyFleet, TraefikFleet {
     /** The ports that each node needs at its address. */
     List<Integer> ports();
@@ -14,6 +14,6 @@ sealed interface DemoFleet permits HaproxyFleet, TraefikFleet {
     /** Returns the introduction for the user: what runs, where to look and what to try. */
     String explanation(DemoProcesses processes);
 
-    /** The host names that a visitor asks for now. */
+    /** Returns the host names that the demo's simulated visitor should request now. */
     List<String> hosts();
 }

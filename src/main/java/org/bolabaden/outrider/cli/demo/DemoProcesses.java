@@ -15,7 +15,7 @@ final class DemoProcesses implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private final Consumer<String> say;
-    // Both are guarded by this.
+    // Access "processes" and "stopping" only while synchronized on this object.
     private final Map<String, Process> processes = new HashMap<>();
     private boolean stopping;
 

@@ -25,7 +25,7 @@ public enum DemoProxy {
         return missing;
     }
 
-    /** The nodes with this proxy; empty if this machine does not have it. */
+    /** Returns the demo's fleet with this proxy on each node, or empty if no usable version of it is installed. */
     Optional<DemoFleet> fleet(Path directory, List<DemoNode> nodes) {
         return switch (this) {
             case traefik ->

@@ -16,7 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Answers the few questions that Traefik's Docker provider asks of Docker, so that a real Traefik reads the labels. It changes nothing. */
 final class DockerStandIn {
     private static final String API_VERSION = "1.44";
-    // At any such event Traefik lists all containers again.
+    // A minimal Docker "container start" event, which is enough to make Traefik list all containers again.
     private static final byte[] EVENT =
             "{\"Type\":\"container\",\"Action\":\"start\"}\n".getBytes(StandardCharsets.UTF_8);
 
@@ -64,7 +64,8 @@ final class DockerStandIn {
         if (path.equals("/events")) {
             exchange.sendResponseHeaders(200, 0);
             watchers.add(exchange);
-            // Traefik has listed before it asked for events, and a container may have started in between.
+            // Send an event at once, so that Traefik lists the containers again: one may have started between its first
+            // listing and this subscription.
             tell(exchange);
             return;
         }

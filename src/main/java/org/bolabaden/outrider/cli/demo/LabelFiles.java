@@ -32,7 +32,7 @@ final class LabelFiles {
                         name.substring(0, name.length() - ENDING.length()),
                         labels(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
             } catch (IOException gone) {
-                // The user has just moved or removed the file, so its container is left out.
+                // The user has just moved or removed this label file, so the demo container for it is left out.
             }
         }
         return containers;

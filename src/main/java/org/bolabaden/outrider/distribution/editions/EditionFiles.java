@@ -9,11 +9,11 @@ import org.bolabaden.outrider.registry.Edition;
 import org.bolabaden.outrider.registry.load.LoadedRegistry;
 
 /**
- * An edition of the registry with its files and its ancestry. The record is immutable.
+ * One version (edition) of the registry as peers exchange it, with its files and ancestry. The record is immutable.
  *
  * @param ancestors the editions that it was made from, the latest first
- * @param source the name of the first file
- * @param contents the bytes of each file, by its path from the first file's directory
+ * @param source the name of the registry's main file, usually services.yaml
+ * @param contents the bytes of each file, by its path from the main file's directory
  */
 record EditionFiles(Edition edition, List<Edition> ancestors, String source, SortedMap<String, byte[]> contents) {
     /**
@@ -27,12 +27,12 @@ record EditionFiles(Edition edition, List<Edition> ancestors, String source, Sor
         contents = Collections.unmodifiableSortedMap(new TreeMap<>(contents));
     }
 
-    /** Returns the first edition, made from the files that a node has before it knows of any edition. */
+    /** Returns a registry version without ancestors, for the files of a node that has recorded no version yet. */
     static EditionFiles found(LoadedRegistry loaded) {
         return new EditionFiles(edition(1, loaded), List.of(), loaded.source(), loaded.contents());
     }
 
-    /** Returns the edition that results from editing this one. */
+    /** Returns the registry's next version, with the edited files and with this version as its latest ancestor. */
     EditionFiles editedTo(LoadedRegistry loaded) {
         return new EditionFiles(
                 edition(edition.generation() + 1, loaded),
@@ -44,8 +44,8 @@ record EditionFiles(Edition edition, List<Edition> ancestors, String source, Sor
     }
 
     /**
-     * Returns whether this edition was made from the other, so that replacing the other loses no edit. A first edition
-     * without services has nothing to lose.
+     * Returns whether this registry version can replace the other without losing an edit: the other is its ancestor, or
+     * is a node's initial registry without services.
      */
     boolean descendsFrom(Edition other) {
         return ancestors.contains(other) || (other.generation() == 1 && other.services() == 0);

@@ -5,9 +5,9 @@ import java.util.Map;
 import org.bolabaden.outrider.registry.Edition;
 import org.bolabaden.outrider.registry.NodeName;
 
-/** The other nodes, as sources of editions of the registry. */
+/** The peers, from which this node can fetch newer versions of the registry. */
 public interface EditionPeers {
-    /** Returns the edition of each peer that answers this node. It does not block. */
+    /** Returns which version of the registry each reachable peer offers. It does not block. */
     Map<NodeName, Edition> editions();
 
     /**

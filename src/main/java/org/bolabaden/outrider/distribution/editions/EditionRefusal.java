@@ -18,17 +18,17 @@ import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 
 /**
- * Decides whether a peer's edition may be written on this node. It must load under this node's settings, including
- * {@code registry_may}, and may replace no file that is not part of the registry.
+ * Decides whether a registry from a peer may be written on this node. It must load under this node's settings,
+ * including {@code registry_may}, and may replace no file that is not part of the registry.
  *
- * @param scratch a directory in this node's state, where the edition is loaded as a trial
+ * @param scratch a directory in this node's state, where the peer's registry is loaded as a trial
  */
 record EditionRefusal(ConfigurationDirectory files, NodeSettings settings, Path scratch) {
     private static final Set<String> OWN_SETTINGS = Set.of("watcher.yaml", "distribution.yaml");
     private static final int MOST_FILES = 2_000;
     private static final int LONGEST_NAME = 200;
 
-    /** Returns why the offered edition is refused, with the remedy, or empty if it may replace {@code held}. */
+    /** Returns why a peer's registry is refused, with the remedy, or empty if it may replace {@code held}. */
     Optional<String> of(EditionFiles offered, EditionFiles held) throws IOException {
         if (!offered.source().equals(held.source()) || !offered.contents().containsKey(offered.source())) {
             return Optional.of(

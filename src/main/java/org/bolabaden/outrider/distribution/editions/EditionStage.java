@@ -24,8 +24,8 @@ import org.bolabaden.outrider.registry.running.RegistryStage;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 
 /**
- * Makes an edition of each edit that takes effect on this node, and takes over greater editions from peers. Its thread
- * starts once {@code method: peers} is set.
+ * Keeps the registry the same on all peers: records each local edit that takes effect as a new version (edition), and
+ * fetches newer versions from peers. Its thread starts once distribution.yaml has {@code method: peers}.
  */
 public final class EditionStage implements Stage {
     private static final Duration PACE = Duration.ofMillis(500);
@@ -47,8 +47,8 @@ public final class EditionStage implements Stage {
      * Creates the stage without contacting any peer.
      *
      * @param wanted whether distribution.yaml currently has {@code method: peers}
-     * @param reload runs its argument while nothing else reads the registry, and then reloads; the argument returns
-     *     whether the files may remove most services
+     * @param reload runs a task that writes the registry's files while nothing reads them, and then reloads; the task
+     *     returns whether to accept the new registry even if it removes most services
      */
     public EditionStage(
             ConfigurationDirectory files,
@@ -118,8 +118,8 @@ public final class EditionStage implements Stage {
     }
 
     /**
-     * Makes an edition only of a registry that is in force, never of one that has a mistake, is held, or was rolled
-     * back from.
+     * Records a local edit of the registry as a new version for the peers, but only if it is in force: not if it has a
+     * mistake, is held back, or was rolled back.
      */
     private void noteEdit() throws IOException {
         Configuration running = registry.running();
@@ -132,14 +132,14 @@ public final class EditionStage implements Stage {
                     replica.note(loaded);
                 }
             } catch (ConfigurationException editedAgain) {
-                // The registry's own load reports the mistake.
+                // The files were edited again and now have a mistake. The registry's regular reload reports it.
             }
         }
     }
 
     /**
-     * Fetches a newer registry from a peer. It tries each peer with the newest edition first, and then the older
-     * editions that still beat this node's.
+     * Fetches a newer registry from a peer. It tries the peers whose version is newer than this node's, the newest
+     * first, until one's registry is accepted.
      */
     private void catchUp() throws IOException, InterruptedException {
         List<Map.Entry<NodeName, Edition>> greater = peers.editions().entrySet().stream()

@@ -13,15 +13,15 @@ import org.bolabaden.outrider.files.DurableDirectory;
 import org.bolabaden.outrider.registry.Edition;
 
 /**
- * Replaces the files of one edition by those of another. It can be repeated after a crash.
+ * Replaces the registry's files by those of another version. It can be repeated after a crash.
  *
- * @param base the directory of the registry's first file
+ * @param base the directory of the registry's main file, usually services.yaml
  */
 record EditionWriter(Path base) {
 
     /**
-     * Writes the files of the next edition. Returns the conflict copies, made of each file with an edit that
-     * {@code next} does not descend from.
+     * Replaces the registry's files by those of {@code next}. A file with a local edit that could be lost is first
+     * saved as a conflict copy. Returns these copies.
      */
     List<Path> replace(EditionFiles held, EditionFiles next) throws IOException {
         Set<String> names = new TreeSet<>(held.contents().keySet());

@@ -14,10 +14,11 @@ import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.registry.load.LoadedRegistry;
 
 /**
- * The edition that this node holds, on the disk. One thread changes it; any thread may read it.
+ * This node's saved copy of the registry version that it offers to peers. One thread changes it; any thread may read
+ * it.
  *
- * <p>A peer's edition is saved as {@code incoming} before the first file of the registry is replaced. So an edition
- * that a crash left half written is completed later, and never mistaken for an edit.
+ * <p>A peer's version is saved as {@code incoming} before any file of the registry is replaced. So a replacement that a
+ * crash interrupted is completed later, and never mistaken for a user's edit.
  */
 final class Replica {
     private final ConfigurationDirectory files;
@@ -25,7 +26,10 @@ final class Replica {
     private final Path incoming;
     private volatile Optional<Edition> edition;
 
-    /** Reads the edition that an earlier process saved. Without one, the node's files will become a first edition. */
+    /**
+     * Reads the registry version that an earlier process saved. Without one, the node's files will become the first
+     * version.
+     */
     Replica(ConfigurationDirectory files, Path stateDir) {
         this.files = files;
         this.held = DistributionSettings.home(stateDir).resolve("edition");
@@ -42,7 +46,7 @@ final class Replica {
         return Files.readString(held, StandardCharsets.US_ASCII);
     }
 
-    /** Makes a new edition of the node's files if they differ from the edition that it holds. */
+    /** Saves the loaded registry as a new version to offer to peers, if it differs from the saved one. */
     void note(LoadedRegistry loaded) throws IOException {
         if (edition.filter(known -> known.version().equals(loaded.registry().version()))
                 .isEmpty()) {
@@ -54,7 +58,7 @@ final class Replica {
     }
 
     /**
-     * Accepts a peer's edition if it is greater. {@link #finish} writes its files.
+     * Validates and saves a peer's registry if it is newer than this node's. {@link #finish} writes its files.
      *
      * @throws IOException if it may not be written here, with the reason
      */
@@ -75,7 +79,10 @@ final class Replica {
         return Files.exists(incoming);
     }
 
-    /** Writes the files of the accepted edition. Returns empty if there is none, or it has already been written. */
+    /**
+     * Replaces the registry's files by the version that was accepted from a peer. Returns empty if there is none, or it
+     * has already been written.
+     */
     Optional<Replacement> finish(NodeSettings settings) throws IOException {
         Optional<EditionFiles> own = read(held);
         Optional<EditionFiles> next = read(incoming)

@@ -38,7 +38,8 @@ public final class PublicRecords implements Stage {
     private final EventSink events;
     private final InstantSource clock;
     private final DnsCounts counts;
-    // This outlives a change of the settings, so that the earlier address is still known to be this node's.
+    // Remembers the public addresses that this node has had. It is kept when the DNS settings change, so that a record
+    // with an earlier address is not taken for another machine's.
     private final Namesakes namesakes = new Namesakes();
     private volatile @Nullable RecordUpdater updater;
     private volatile UnservedRecords unserved = names -> Optional.of(Map.of());

@@ -52,8 +52,8 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     private Map<RecordType, DesiredRecord> addresses = Map.of();
     private long addressesUntil = System.nanoTime();
     private int failures;
-    // When the zone is updated next, and the input of the last update. A changed input brings the update forward,
-    // unless "known" is empty.
+    // When the DNS zone is updated next, and the facts behind the last update, such as whether this node was drained.
+    // If they change, the update runs early, unless "known" was cleared because the provider asked for a pause.
     private long nextPass = System.nanoTime();
     private Optional<RecordInput> known = Optional.empty();
 
@@ -136,8 +136,8 @@ final class RecordUpdater implements ZoneUpdate.Witness, AutoCloseable {
     }
 
     /**
-     * Returns how long another machine with these settings may take to read the zone: one and a half times its pause
-     * between passes.
+     * Returns how long to wait for another machine with this node's name to notice a change to its DNS record: one and
+     * a half times the pause between readings of the zone, assuming the same settings.
      */
     private Duration timeToAnswer() {
         Duration rest = Collections.max(List.of(settings.interval(), leastPause(), LEAST_REST_OF_OTHERS));

@@ -21,7 +21,8 @@ public record RemovedNode(String name, Consumer<Change> made) implements ZoneUpd
             Set.of(Change.Purpose.ANNOUNCE_PEER, Change.Purpose.WITHDRAW_PEER);
 
     /**
-     * Returns that node's records that had to stay, because this node has no record of their name.
+     * Deletes the removed node's DNS records. Returns those that had to stay, because this node has no record of their
+     * name.
      *
      * @param own this node's name
      * @throws ZoneException when the zone cannot be read or changed

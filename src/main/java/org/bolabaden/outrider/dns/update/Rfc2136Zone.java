@@ -163,7 +163,8 @@ final class Rfc2136Zone implements Zone {
     @Override
     public void apply(Change change) throws ZoneException {
         RecordKey set = change.record().key();
-        // Each reading allows one change. A further change must be planned from a new reading.
+        // An update requires the name's records to be exactly as last read. So forget them here: a second change to
+        // this name must read the zone again.
         Sets before = read.remove(set.name());
         if (before == null) {
             throw ZoneException.conflict("the zone was changed by this node itself, and is read again");

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.dns.ZoneRecord;
 
 /** Reads the zone, changes it, and reads it again, until there is nothing to change. */
 record ZoneUpdate(Zone zone, List<String> names, Supplier<DesiredRecords> wanted, Planning planning, Witness witness) {
-    // Three readings are normal: before announcing, before withdrawing, and to confirm. The rest is for nodes that
-    // conflict.
+    // Limits how often one update reads the zone. A withdrawal needs three readings: before marking the record as
+    // leaving, before deleting it, and to confirm. The rest allows for concurrent changes by other nodes.
     private static final int MOST_READINGS = 10;
 
     /** Computes the changes from the desired and the observed records. */
