@@ -24,8 +24,8 @@ final class Withheld {
     private Set<String> running = Set.of();
 
     /**
-     * Takes the names that the running containers withhold, and returns them sorted, together with those of containers
-     * that have just stopped.
+     * Records the host and router names that running containers' labels keep from being shared with other nodes.
+     * Returns them sorted, together with those of containers that have just stopped.
      */
     List<String> with(Set<String> now, Instant at) {
         running.forEach(name -> stopped.put(name, at));

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param moved how much later the ends are here than that node said
  */
 public record DrainClock(Optional<Instant> shown, Duration moved) {
-    /** The clock of drains whose ends already refer to this node's clock, unshifted. */
+    /** The value for drains whose expiry times are already in this node's time, with no correction for clock skew. */
     public static final DrainClock OURS = new DrainClock(Optional.empty(), Duration.ZERO);
 
     /** A report may be some seconds old when it arrives, so a smaller difference says nothing about the clocks. */

@@ -24,7 +24,7 @@ public record DrainImpact(List<ServiceName> unserved, List<BackendId> primaries)
     }
 
     /**
-     * The present state against which a drain's impact is judged.
+     * The registry, backend health and primaries from which Outrider works out what a drain would take out.
      *
      * @param up tells whether a backend is judged fit to serve
      * @param primaries the backends that may have the sessions of a service with one primary

@@ -95,7 +95,7 @@ public final class AtomicFile {
             try {
                 keepOwner(like, pending.path());
             } catch (FileSystemException notOursToGive) {
-                // The content matters more than the owner, and the mode still says who may read it.
+                // Write the file even though its owner cannot be preserved. Its mode still limits who may read it.
             }
             Files.setPosixFilePermissions(pending.path(), mode);
             pending.commit();
@@ -148,7 +148,7 @@ public final class AtomicFile {
                         Files.createDirectory(aside), PosixFilePermissions.fromString("rwxr-xr-x"));
             }
         } catch (IOException refused) {
-            // Without the subdirectory, replacements are prepared beside their files.
+            // The subdirectory for temporary files is optional: without it, each is written beside its target.
         }
     }
 

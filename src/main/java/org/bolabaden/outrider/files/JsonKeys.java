@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the keys that a later release wrote into an offer. Such a key may restrict who is served, so the offer is not
- * served. A later release puts what earlier ones may safely skip below {@code notes}.
+ * Finds unknown JSON keys in a route that a peer offers, as a newer Outrider release may write them. Such a key may
+ * restrict who is served, so the route is not served here. Newer releases put the keys that are safe to ignore below
+ * {@code notes}.
  */
 public final class JsonKeys {
     private static final int MOST = 5;

@@ -64,7 +64,10 @@ final class DoorCertificates {
         return faults(authorityFiles);
     }
 
-    /** Returns true if no handshake is due, so that looking at the same names again would give the same result. */
+    /**
+     * Returns true if the certificate check of an unchanged list of host names can be skipped: all certificates were
+     * fine, and no TLS handshake is due.
+     */
     boolean rests() {
         return due.isEmpty() && allWell && System.nanoTime() - lastSample < PACE.toNanos();
     }

@@ -44,9 +44,10 @@ final class DoorRouting {
     }
 
     /**
-     * Returns the faults that have lasted, and none while Traefik's API does not answer. Blocks while it reads.
+     * Returns the host names that Traefik persistently fails to route, each with its fault; none while Traefik's API
+     * does not answer. Blocks while it reads the API.
      *
-     * @param now what Traefik has from elsewhere; the same instance while nothing has changed
+     * @param now Traefik's configuration apart from Outrider's; the same instance while nothing has changed
      * @param file the file that Outrider writes for Traefik
      */
     @SuppressWarnings("ReferenceEquality")

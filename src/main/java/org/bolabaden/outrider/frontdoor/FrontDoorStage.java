@@ -48,7 +48,7 @@ public final class FrontDoorStage implements Stage, CauseSource {
     private volatile Map<ServedName, DoorFault> faults = Map.of();
 
     /**
-     * The sources that the front-door stage reads.
+     * The inputs of the check that this node's proxies have a router and a valid certificate for each host name.
      *
      * @param haproxyAnswers false while there is no HAProxy to look at
      * @param misrouted receives the hosts whose requests Traefik does not give to their routers

@@ -70,8 +70,8 @@ final class RouterTable {
         List<Entry> fitting = named.stream()
                 .filter(entry -> entry.rule.answer(name.host(), name.path()) != Rule.Answer.NO)
                 .toList();
-        // "/" is only a guess if no path can be derived from the host's rules. So if no router matches it, all routers
-        // of the host are considered.
+        // The path "/" may be a mere default, used when the host's rules name no path. So if no router matches "/",
+        // consider all routers of the host.
         List<Router> own = (fitting.isEmpty() && name.path().equals("/") ? named : fitting)
                 .stream().map(Entry::router).toList();
         List<Router> working = own.stream().filter(Router::enabled).toList();
@@ -126,7 +126,10 @@ final class RouterTable {
                 .orElse(new Fate.Routed(entrance));
     }
 
-    /** A TCP router without TLS gets the connections before any router of plain HTTP. */
+    /**
+     * Returns the catch-all TCP router at an entry point without TLS, if any. Traefik gives it the connections before
+     * any HTTP router sees them.
+     */
     private Optional<Router> tcpCatchAll(Entrance entrance) {
         return traefik.tcp().routers().values().stream()
                 .filter(router -> !entrance.tls() && router.enabled() && entrance.has(router))

@@ -51,7 +51,7 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
 
     private static DoorFault disabled(Router router) {
         String errors = String.join("; ", router.definition().at("error").texts());
-        // An error about a rule quotes the rule, which may hold a key.
+        // Hide Traefik's error text if it quotes the router's rule, since a rule may contain a secret.
         String message =
                 errors.contains(router.ruleText()) ? "its rule is wrong" : PrintableText.line(errors, LONGEST_ERROR);
         return new DoorFault(

@@ -60,8 +60,8 @@ public record ActualState(
         backends.forEach(name -> questions.addAll(List.of("show servers state " + name, ProxyStats.servers(name))));
         try {
             ActualState some = of(socket.ask(questions.toArray(String[]::new)));
-            // Read everything if servers are missing: asked by name, HAProxy omits a backend's statistics when a
-            // frontend has the same name.
+            // Fall back to reading all backends if statistics are missing. HAProxy omits them when it is asked for one
+            // backend by name and a frontend has the same name.
             return some.serverStats.keySet().containsAll(wanted) ? some : read(socket);
         } catch (UnreadableReplyException goneWithAReload) {
             return read(socket);

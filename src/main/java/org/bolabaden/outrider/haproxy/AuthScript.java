@@ -25,8 +25,8 @@ public final class AuthScript implements OutputCheck {
             try {
                 if (candidate.text().contains("\n  lua-load " + FILE)) {
                     keep(candidate.file().resolveSibling(FILE));
-                    // If the output is a link, it is validated in another directory than the one in which HAProxy finds
-                    // it.
+                    // Put the Lua script beside the output path too. If that path is a symbolic link, HAProxy loads the
+                    // configuration from another directory than the one in which it is validated.
                     if (AtomicFile.isPending(candidate.file())) {
                         keep(candidate.template().output().resolveSibling(FILE));
                     }

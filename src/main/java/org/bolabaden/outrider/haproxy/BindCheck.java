@@ -95,7 +95,8 @@ public final class BindCheck implements OutputCheck {
 
     static Optional<String> fault(BindAddress bind) {
         if (bind.host().equals("::") && !RenderingContext.listeners(OUR_NETWORK).contains(bind.port())) {
-            // We can only try "::" for IPv4 and IPv6 together, and HAProxy itself may hold the IPv4 port.
+            // Skip the trial bind of "::" if nothing listens for IPv6 at this port. The trial would cover IPv4 too,
+            // where HAProxy itself may hold the port.
             return Optional.empty();
         }
         try (SocketChannel channel =
@@ -121,7 +122,7 @@ public final class BindCheck implements OutputCheck {
         if (said.contains("cannot assign")) {
             return Optional.of(bind.host() + " is no address of this machine; give one that is, or *");
         }
-        // We may not bind this port, but HAProxy may be allowed to.
+        // Other bind errors, such as "permission denied", are not reported: HAProxy may have more rights than we do.
         return Optional.empty();
     }
 }

@@ -60,7 +60,8 @@ final class CheckConflicts {
                 report(server);
             });
         }
-        // A server that we have just overruled is up only because we said so; HAProxy has yet to check it again.
+        // End the conflicts in which HAProxy's check no longer holds the server down. Skip servers that we have just
+        // forced up, since HAProxy has yet to check them again.
         disputed.removeIf(ref -> !now.contains(ref) && mayOverrule(ref, nowNanos) && settle(ref, ours.get(ref)));
         overruled.keySet().removeIf(ref -> !actual.servers().containsKey(ref));
     }

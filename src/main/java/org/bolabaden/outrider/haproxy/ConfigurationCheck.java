@@ -26,7 +26,8 @@ public final class ConfigurationCheck implements OutputCheck {
     public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
 
     private static final List<Path> USUAL = List.of(Path.of("/usr/sbin"), Path.of("/usr/local/sbin"));
-    // HAProxy says this of a registry without services. It is no fault: a stats socket or another file can listen.
+    // What "haproxy -c" prints for a file without listeners, as rendered from a registry without services. The file is
+    // accepted, since a stats socket or another file can listen.
     private static final String NO_LISTENER = "has no error but will not start (no listener)";
 
     private final Commands commands;

@@ -239,7 +239,8 @@ record DesiredState(List<Pool> pools) {
                     ref,
                     backend.id(),
                     plan.admin(),
-                    // A fallback that HAProxy does not know as "backup" must get nothing while an active one serves.
+                    // Give weight 0 to a standby server that is not marked "backup" in HAProxy, or it would share the
+                    // traffic with the active servers.
                     waits ? Weight.ZERO : plan.weight(),
                     plan.address().or(() -> ServerMatcher.literal(backend)),
                     backend.address().port(),

@@ -26,7 +26,8 @@ public final class EarlierRelease {
                 Files.createFile(stateDirectory.resolve(MARK));
             }
         } catch (IOException refused) {
-            // The marker only decides whether maintenance found at the next start counts as the operator's.
+            // Go on without the release's marker file. At worst, the next start mistakes maintenance that an operator
+            // set on a server for Outrider's own.
         }
     }
 }

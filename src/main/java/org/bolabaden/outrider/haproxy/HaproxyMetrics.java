@@ -114,7 +114,8 @@ public final class HaproxyMetrics implements ApplierListener {
     @Override
     public void applied(long sequence, Duration sinceCause, int commands) {
         proven.accept(sequence);
-        // A plan that needed no command, or waited for HAProxy to come back, says nothing about how fast we are.
+        // Record the time to apply a plan only if commands were needed and HAProxy was up. Other cases would distort
+        // the latency metric.
         if (commands > 0 && up.get()) {
             applied.record(sinceCause);
         }

@@ -19,13 +19,13 @@ record HaproxyNetwork(Supplier<OptionalLong> worker) {
     Optional<Path> tables() {
         OptionalLong pid = worker.get();
         Path process = PROCESSES.resolve(pid.isPresent() ? Long.toString(pid.getAsLong()) : "self");
-        // A process that may not compare the namespaces may still read the worker's network tables.
+        // Do not compare network namespaces here: /proc/PID/net is readable even without the right to do that.
         return pid.isEmpty() || isHaproxy(process) ? Optional.of(process.resolve("net")) : Optional.empty();
     }
 
     private static boolean isHaproxy(Path process) {
         try {
-            // If HAProxy's container has its own process ids, the same number may be another process here.
+            // Check the process name: if HAProxy runs in its own PID namespace, its pid may be another process here.
             return Files.readString(process.resolve("comm")).startsWith("haproxy");
         } catch (IOException gone) {
             return false;

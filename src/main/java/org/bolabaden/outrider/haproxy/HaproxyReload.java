@@ -213,7 +213,8 @@ public final class HaproxyReload implements Reload {
                     ProxyNames.running(runtime.ask("show stat -1 3 -1").getFirst());
             return defined.stream().filter(name -> !running.contains(name)).toList();
         } catch (IOException notRunning) {
-            // HAProxy reads the file when it starts. The applier reports that it does not answer.
+            // HAProxy is not running, so report no proxy as missing: it reads the file when it starts. RuntimeApplier
+            // reports the outage.
             return List.of();
         }
     }

@@ -25,7 +25,7 @@ import org.bolabaden.outrider.registry.Weight;
 final class HopBackends {
     private HopBackends() {}
 
-    /** The names of a service's pools, that of HTTPS first. */
+    /** Returns the names of the HAProxy backends that carry a service's PROXY hop, the one for HTTPS first. */
     static Stream<String> names(Service service) {
         return pooled(service).map(leg -> HopNames.ofPool(service.name(), leg.scheme()));
     }

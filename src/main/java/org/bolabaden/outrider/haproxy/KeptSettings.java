@@ -27,7 +27,8 @@ final class KeptSettings {
     // character.
     private static final Pattern BLOCK = Pattern.compile(Pattern.quote(BEGIN) + "(?<![^\\n]" + Pattern.quote(BEGIN)
             + ")\\n((?s:.*?))(?<=\\n)" + Pattern.quote(END) + "(?=\\n|$)");
-    // These sections serve clients and are not kept as settings; a file that has them is held instead of replaced.
+    // The haproxy.cfg sections that serve clients. They are not copied into the rendered file as user settings;
+    // instead, a file with such sections of the user's is not overwritten.
     private static final Set<String> SERVING = Set.of("frontend", "backend", "listen");
     private static final Pattern OURS = Pattern.compile("(defaults|cache|userlist)\\s+[\"']?outrider[:-].*");
     private static final Pattern STATS_SOCKET = Pattern.compile("\\s*stats\\s+socket\\s+(\\S+)(.*)");
@@ -49,7 +50,8 @@ final class KeptSettings {
                 .filter(KeptSettings::isSource)
                 .findFirst()
                 .map(text -> kept(sections(text, haproxy), haproxy))
-                // A file of ours from before the markers existed gets no settings, so that HAProxy goes on as it runs.
+                // With no user settings to copy, use the standard ones only for a new file. Adding them to a file that
+                // an older release rendered would change how HAProxy runs.
                 .orElseGet(
                         () -> kept(UserSections.split(file.isPresent() || !haproxy.global() ? "" : standard), haproxy));
     }
@@ -91,7 +93,8 @@ final class KeptSettings {
         boolean socket = global(settings).anyMatch(line -> isSocket(line, haproxy.socket()));
         boolean logs = global(settings).anyMatch(line -> line.strip().startsWith("log "))
                 && lines(defaults).anyMatch(line -> line.strip().matches("log\\s+global\\b.*"));
-        // The file with the global section always gets the markers, so that the user can add settings.
+        // The file with the global section always gets the two comment lines that enclose the user's settings, even if
+        // there are none yet, so that the user can add some.
         String first = settings.isEmpty() && !haproxy.global() ? "" : block(settings);
         return new KeptModel(first, defaults.isEmpty() ? "" : block(defaults), socket, logs);
     }
@@ -123,7 +126,7 @@ final class KeptSettings {
         for (String line : global.lines()) {
             boolean clashes = line.strip().equals("daemon")
                     || isSocket(line, haproxy.masterSocket())
-                    // The file with the global section already declares this socket.
+                    // Drop the runtime socket's line if another file has the main global section, which declares it.
                     || (isSocket(line, haproxy.socket()) && !haproxy.global());
             if (!clashes) {
                 lines.add(isSocket(line, haproxy.socket()) ? forUs(line) : line);

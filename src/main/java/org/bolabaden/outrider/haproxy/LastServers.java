@@ -64,7 +64,7 @@ final class LastServers {
                         .map(now -> server.with(now.admin(), new Weight(now.weight()), server.address()))
                         .orElse(server))
                 .toList();
-        // A server that the registry no longer lists stays until its replacements have been checked.
+        // Put off removing serving servers that left the registry while any server of the pool awaits its first check.
         boolean awaited = pool.servers().stream().anyMatch(server -> server.is(Caveat.UNCHECKED));
         List<ServerRef> surplus = pool.surplus().stream()
                 .filter(ref -> !awaited

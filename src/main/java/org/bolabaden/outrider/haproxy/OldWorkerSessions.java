@@ -36,11 +36,13 @@ final class OldWorkerSessions {
     }
 
     /**
-     * Shuts all sessions to stale servers in the old workers that can be reached. Confined to one thread.
+     * Closes the sessions to servers that must have none, such as a former primary, in the HAProxy workers left over
+     * from reloads. Confined to one thread.
      *
      * @param current the process id of the current worker
      * @param up whether the current worker answers; only then is a silent master reported
-     * @return the sessions found; marked as whole also without a master socket, since no more can ever be learnt
+     * @return the sessions found; without a master socket, an empty result that counts as complete, since retrying
+     *     cannot help
      */
     OldWorkers.Found cut(Predicate<ServerRef> stale, long current, boolean up) {
         if (workers.isEmpty()) {

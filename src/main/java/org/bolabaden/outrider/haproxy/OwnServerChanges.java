@@ -56,7 +56,7 @@ final class OwnServerChanges {
             case Command.EnableAgent on -> resuming.remove(on);
             case Command.DeleteServer gone -> forget(gone.server());
             default -> {
-                // The effect of all other commands can be read from HAProxy.
+                // Other commands need no record here, since HAProxy's state shows their effect.
             }
         }
     }
@@ -68,8 +68,8 @@ final class OwnServerChanges {
     }
 
     /**
-     * Adopts the drains and marked-down servers that agree with the plan: an earlier Outrider process may have set
-     * them.
+     * Records hand-written servers that are drained or marked down in agreement with the plan as changed by Outrider,
+     * so that it may undo that later. An earlier Outrider process may have set those states.
      */
     void inherit(DesiredState desired, ActualState actual) {
         desired.pools().stream()
@@ -91,7 +91,10 @@ final class OwnServerChanges {
         }
     }
 
-    /** Adopts all maintenance and zero weights, which the earlier release used for dead servers and for peers. */
+    /**
+     * Records every maintenance state and zero weight in HAProxy as set by Outrider, so that it may undo them. An
+     * earlier release set them on dead servers and on servers of other nodes.
+     */
     void inheritAll(ActualState actual) {
         actual.servers().values().stream()
                 .filter(server -> server.weight() == 0)

@@ -27,7 +27,8 @@ final class PassiveCheckLimit {
      */
     Optional<PassiveCheckSignal> worthACheck(BackendId backend, ServerCounters before, ServerCounters after, long now) {
         if (before.inRotation() && !after.inRotation()) {
-            // The backend really failed, so its earlier signs must not delay the check at its next fault.
+            // The backend has left rotation. Reset its rate limit on extra health checks, so that its next fault is
+            // checked at once.
             histories.remove(backend);
             return Optional.empty();
         }

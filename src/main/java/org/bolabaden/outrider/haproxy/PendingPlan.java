@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param causedAt the {@link System#nanoTime()} of the change that caused the plan
  */
 record PendingPlan(Plan plan, long causedAt) {
-    /** Returns the later plan with the earlier of the two causes' times. */
+    /**
+     * Replaces a waiting plan with a newer one. The earlier {@code causedAt} is kept, so that the time to apply is
+     * measured from the first change.
+     */
     static PendingPlan newest(@Nullable PendingPlan before, PendingPlan now) {
         return before == null || before.causedAt() - now.causedAt() > 0
                 ? now

@@ -32,7 +32,7 @@ final class PrimarySwitchDetector {
     }
 
     /**
-     * Returns the switches between two readings of HAProxy.
+     * Returns the changes of primary (a pool's ready server) between two readings of HAProxy's state.
      *
      * @param before the reading before any command was sent
      * @param after the latest reading
@@ -67,7 +67,7 @@ final class PrimarySwitchDetector {
         return ready;
     }
 
-    /** Returns a server that was ready before, preferring one that no longer is. */
+    /** Returns the server to report as the former primary: one that was ready, preferably one that no longer is. */
     private static Optional<String> first(Set<String> before, Set<String> now, Pool pool) {
         return before.stream()
                 .filter(server -> !now.contains(server))

@@ -58,7 +58,8 @@ final class RemovedServers {
             if (actual.server(server)
                     .filter(state -> state.admin() == Admin.DRAIN)
                     .isEmpty()) {
-                // After a reload with an older file the server takes sessions again.
+                // The removed server is not draining, as after a reload with an older file. It may have new sessions,
+                // so it is not ready for deletion.
                 drain.over = false;
             } else if (!drain.over) {
                 look(server, drain, actual.sessions(server), Duration.ofNanos(now - drain.since));

@@ -79,7 +79,10 @@ public final class RenderingContext {
         return new Ipv6Model(true, taken);
     }
 
-    /** Returns the ports that this template binds for both IPv4 and IPv6. HAProxy itself holds the other template's. */
+    /**
+     * Returns the ports that the given template binds for both IPv4 and IPv6. The ports of the other built-in template
+     * (HTTP or TCP) are left out, since HAProxy itself holds them.
+     */
     private static Set<Integer> ports(TemplateModel model, String input) {
         HaproxyModel haproxy = model.haproxy();
         Stream<String> http = Stream.of(

@@ -86,7 +86,7 @@ public final class RuntimeApplier implements Stage {
     @FunctionalInterface
     public interface FirstMeeting {
         /**
-         * Takes the state in which HAProxy was found.
+         * Receives HAProxy's state from before Outrider sent it any command.
          *
          * @return the sequence of the last plan that may have been made without this state, and so is not applied; 0 if
          *     there is none
@@ -226,7 +226,7 @@ public final class RuntimeApplier implements Stage {
         }
     }
 
-    /** Returns the nanoseconds until the applier's next turn is due. */
+    /** Returns the nanoseconds until HAProxy must next be polled: for its pid, for its full state, or as a retry. */
     long timeToNextRun() {
         long from = ticks.nanos();
         return up ? Math.min(pidCheckAt - from, fullPassAt - from) : RETRY;
@@ -307,7 +307,8 @@ public final class RuntimeApplier implements Stage {
         tried = true;
         compared = true;
         publish(stateSync.binding());
-        // Just after a reload, a refusal may have come from the old worker, which lacks the new servers.
+        // Do not count the plan as applied if a command was refused just after a reload. The refusal may have come from
+        // the old worker, which lacks the new servers.
         boolean shown = outcome.proven() && !(outcome.refused() && replaysLeft > 0);
         proof = shown ? new AppliedPlan(workerPid, wanted.plan().sequence()) : null;
         followedBy = shown ? workerPid : followedBy;
@@ -379,7 +380,7 @@ public final class RuntimeApplier implements Stage {
             try {
                 stateSync.handBack();
             } catch (IOException gone) {
-                // HAProxy is gone, and will start again with its checks on.
+                // HAProxy is gone, so the health checks that we paused need no resuming: it restarts with them on.
             }
         }
     }

@@ -45,7 +45,8 @@ record ServedByHaproxy(
     public Served served(ServicePlan service) {
         String backend = binding.backends().get(service.service().name());
         if (backend != null && HopNames.isOne(backend)) {
-            // Traefik decides between the local container and the hop, and HAProxy sees only the hop.
+            // Report a service with a PROXY hop as served according to plan. HAProxy's state cannot tell more, since
+            // Traefik chooses between the local container and the hop.
             return Served.AS_PLANNED;
         }
         boolean neverMet = actual.isEmpty() && binding.equals(ServerMapping.NONE);

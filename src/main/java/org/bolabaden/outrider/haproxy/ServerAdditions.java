@@ -57,8 +57,8 @@ final class ServerAdditions {
      * Returns the commands with the options of each new server filled in, and without the commands for servers that
      * cannot be added.
      *
-     * @param delivered the number of the last plan whose files are live or have failed; a server of a later plan may
-     *     still come with its files
+     * @param delivered the number of the last plan whose rendered files were loaded or have failed; a reload may still
+     *     add the servers of a later plan
      */
     List<Command> completed(List<Command> todo, Plan plan, ServerMapping mapping, ActualState actual, long delivered) {
         List<AddServer> additions = todo.stream()
@@ -114,7 +114,10 @@ final class ServerAdditions {
                 : reach;
     }
 
-    /** Drops the commands that would take the weight from a fallback whose replacement could not be added. */
+    /**
+     * Drops the commands that would stop the traffic to a standby server when the server that should take over could
+     * not be added to HAProxy.
+     */
     List<Command> sparing(Set<ServerRef> absent, List<Command> todo) {
         Pass pass = latest;
         return absent.isEmpty() || pass == null

@@ -150,7 +150,10 @@ final class ServerDiff {
         }
     }
 
-    /** Returns true if a server that {@link #drain} took out is listed again. It stays so until its first check. */
+    /**
+     * Returns true if a server that {@link #drain} drained for removal is back in the registry but not checked yet. It
+     * stays drained until its first check.
+     */
     private static boolean isListedAgain(DesiredState.Server server, ServerState now) {
         return server.is(Caveat.UNCHECKED)
                 && now.admin() == Admin.DRAIN
@@ -177,8 +180,8 @@ final class ServerDiff {
         if (comesIn) {
             phases.in.add(new SetState(server.ref(), Admin.READY));
         }
-        // A server comes back from maint as up; after a drain, or while it is ready, the result of HAProxy's check
-        // holds.
+        // Find out whether HAProxy's own check keeps the server down, so that it may need forcing up. That applies to
+        // ready and drained servers only: one that leaves maintenance starts as up.
         boolean checkedDown =
                 now.checkedDown() || (now.admin() == Admin.DRAIN && now.operational() == 0 && now.checkConfigured());
         if (checkedDown
@@ -223,8 +226,8 @@ final class ServerDiff {
         if (now.admin() != Admin.DRAIN) {
             out.add(new SetState(now.ref(), Admin.DRAIN));
         }
-        // A program that stops gracefully closes its port first. The check would fail, and HAProxy would cut the
-        // sessions.
+        // Pause HAProxy's check of the draining server. A program that stops gracefully closes its port first, so the
+        // check would fail and HAProxy would cut the remaining sessions.
         if (now.checkEnabled() && !pool.handWritten()) {
             out.add(new DisableHealth(now.ref()));
         }

@@ -149,7 +149,10 @@ final class ServerMatcher {
         });
     }
 
-    /** Returns the one service that alone has a backend at each of these servers. Thousands may share an address. */
+    /**
+     * Returns the service to which the addresses of all these servers belong. Empty if they belong to different
+     * services, or if an address has no service or several (thousands may share one).
+     */
     private static Optional<ServiceName> onlyOwner(List<ServerState> servers, Map<Place, Set<ServiceName>> owners) {
         Set<ServiceName> found = new HashSet<>();
         for (ServerState server : servers) {

@@ -42,10 +42,10 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
     private final Worker worker;
     private final Object lock = new Object();
     private final SessionShutdownSchedule schedule = new SessionShutdownSchedule();
-    // The switches that are not reported yet, at most one for each service. Guarded by the lock.
+    // The changes of primary that are not reported yet, at most one for each service. Guarded by the lock.
     private final Map<ServiceName, Untold> unreported = new LinkedHashMap<>();
 
-    /** A switch that HAProxy has made, but that is not reported while sessions in old workers may still go on. */
+    /** A change of primary in HAProxy, whose report waits until the sessions in old workers have been closed. */
     private record Untold(PrimarySwitchDetector.Switch move, long since) {}
 
     /**
@@ -102,7 +102,8 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
     }
 
     /**
-     * Reports each switch once a later pass has shut the old workers' sessions, so that the old primary gets nothing.
+     * Reports the changes of primary that were made before this pass of closing sessions began. Reporting them sooner
+     * would be wrong, since old HAProxy workers could still send traffic to the old primary.
      */
     private void tellSwitches(long began) {
         List<PrimarySwitchDetector.Switch> moves = new ArrayList<>();
@@ -169,13 +170,14 @@ public final class SessionShutdown implements SinglePrimaryListener, Stage {
         try {
             return current.cut(Set.copyOf(pools.pools().keySet()), this::stale);
         } catch (IOException gone) {
-            // The applier reports that HAProxy does not answer.
+            // Do not report the error here: RuntimeApplier already reports that HAProxy does not answer.
             return null;
         }
     }
 
     /**
-     * Returns true if the server must have no sessions right now, so that one offered again during a pass is spared.
+     * Returns true if the server's sessions must be closed. It reads the latest state each time, so that a server which
+     * has just become primary again keeps its sessions.
      */
     private boolean stale(ServerRef server) {
         synchronized (lock) {

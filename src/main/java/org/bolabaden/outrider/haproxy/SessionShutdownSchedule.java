@@ -30,7 +30,7 @@ final class SessionShutdownSchedule {
     static final Duration SWEEP = Duration.ofSeconds(2);
     /** The operator is warned if sessions are still there after this time. */
     static final Duration PATIENCE = Duration.ofSeconds(10);
-    /** Sessions that keep appearing without a switch are reported once in this time. */
+    /** The least time between reports of stray sessions to one non-primary server, unless the primary changes. */
     static final Duration QUIET = Duration.ofMinutes(1);
 
     private static final long SHORTEST_GAP = Duration.ofMillis(5).toNanos();
@@ -55,7 +55,7 @@ final class SessionShutdownSchedule {
     private long nextAt;
 
     /**
-     * The sessions that one look at all workers found and shut.
+     * The sessions to non-primary servers that one search of all HAProxy workers found and closed.
      *
      * @param current the number of sessions in the current worker, for each server that has some
      * @param old the sessions in old workers by server, under names that are never reused
@@ -105,7 +105,10 @@ final class SessionShutdownSchedule {
         return pools;
     }
 
-    /** Sets the single-primary pools and the servers that they offer from now on. */
+    /**
+     * Sets which servers of each single-primary pool may have sessions. A change schedules a search for sessions to the
+     * other servers.
+     */
     void want(SinglePrimaryBackends next, long now) {
         if (next.equals(pools)) {
             return;
@@ -118,10 +121,10 @@ final class SessionShutdownSchedule {
     }
 
     /**
-     * Records that a reading of the current worker showed the server taken out.
+     * Records that HAProxy's current worker has taken a former primary out, and schedules a search for its sessions.
      *
      * @param sessions how many sessions it had there
-     * @param expected whether its cut is to be reported even if it had no sessions
+     * @param expected whether to report the closing of its sessions even if it had none
      */
     void left(ServerRef server, int sessions, boolean expected, long now) {
         if (pools.stale(server)) {
@@ -133,7 +136,10 @@ final class SessionShutdownSchedule {
         }
     }
 
-    /** Starts frequent looks, because a switch or reload may have left sessions behind. */
+    /**
+     * Searches for sessions to non-primary servers at once and then often, because a change of primary or a reload may
+     * have left some behind.
+     */
     void checkSoon(long now) {
         lively = true;
         disturbedAt = now;
@@ -154,9 +160,9 @@ final class SessionShutdownSchedule {
     }
 
     /**
-     * Records a finished look, schedules the next one, and returns what to report.
+     * Records a finished search for sessions to non-primary servers, schedules the next, and returns what to report.
      *
-     * @param began when the look began
+     * @param began when the search began
      * @param now when it ended
      */
     List<Report> looked(Look look, long began, long now) {
@@ -178,7 +184,8 @@ final class SessionShutdownSchedule {
     private void note(ServerRef server, long now, int current, Set<String> old) {
         if (pools.stale(server) && (current > 0 || !old.isEmpty())) {
             Episode episode = episode(server, now);
-            // A server that was taken out gets no new sessions, so the largest count seen is the total.
+            // Count the closed sessions by the maximum, not the sum: the server gets no new ones, so later searches see
+            // the same sessions again.
             episode.current = Math.max(episode.current, current);
             episode.old.addAll(old);
         }
@@ -220,7 +227,7 @@ final class SessionShutdownSchedule {
                         Math.clamp(elapsed / GROWTH, SHORTEST_GAP, LONGEST_GAP),
                         Math.min(took * LIVELY_SHARE, LONGEST_LIVELY_GAP))
                 : Math.clamp(took * SWEEP_SHARE, SWEEP.toNanos(), LONGEST_SWEEP_GAP);
-        // A switch or reload during this look is followed by another look at once.
+        // Search for stale sessions again at once if the primary changed or HAProxy reloaded during this search.
         nextAt = disturbedAt - (now - took) > 0 ? now : now + gap;
     }
 }

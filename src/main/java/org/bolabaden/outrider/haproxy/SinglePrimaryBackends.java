@@ -23,7 +23,7 @@ record SinglePrimaryBackends(Map<String, Pool> pools) {
     }
 
     /**
-     * One single-primary pool.
+     * One HAProxy backend in which only the primary may have sessions.
      *
      * @param endpoints the registry's name for each of its servers
      * @param offered the servers that may have sessions: those that are ready, or those that drain while none is

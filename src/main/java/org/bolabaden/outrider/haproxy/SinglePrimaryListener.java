@@ -7,7 +7,7 @@ interface SinglePrimaryListener {
     /** A listener that ignores everything. */
     SinglePrimaryListener NONE = new SinglePrimaryListener() {};
 
-    /** Called with the servers to offer from now on, before HAProxy gets the commands. */
+    /** Called with the servers that may have sessions in each single-primary pool, before HAProxy gets the commands. */
     default void wanted(SinglePrimaryBackends pools) {}
 
     /**

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateSync {
     private static final int ROUNDS = 3;
-    // HAProxy 3.x carries out a change of address a little after it has answered.
+    // The pause before commands are sent again, since HAProxy 3.x changes a server's address a little after it replies.
     private static final long SETTLE_NANOS = 10_000_000;
 
     private final RuntimeSocket socket;
@@ -112,7 +112,7 @@ final class StateSync {
         return now;
     }
 
-    /** Notes that the files of all plans up to this number are live, or have failed. */
+    /** Records that the rendered files of all plans up to this number have been loaded, or have failed. */
     void delivered(long sequence) {
         delivered = sequence;
     }
@@ -122,7 +122,9 @@ final class StateSync {
         return WorkerInfo.parse(socket.ask("show info").getFirst());
     }
 
-    /** Forgets the proven plan, so that a difference found in the next pass is not reported as drift. */
+    /**
+     * Forgets that HAProxy matched the plan, so that the next difference is not reported as an outside change (drift).
+     */
     void invalidate() {
         proven = null;
     }
@@ -233,7 +235,10 @@ final class StateSync {
         }
     }
 
-    /** Returns true if the command only adjusts a weight because HAProxy has since found other servers up or down. */
+    /**
+     * Returns true if the command sets a weight whose desired value has changed under the same plan, because HAProxy
+     * found other servers up or down. Such a command is not reported as drift.
+     */
     private boolean follows(Command command, DesiredState desired) {
         DesiredState.Server before = asProven.get(command.server());
         DesiredState.Server now = desired.byRef().get(command.server());
@@ -303,7 +308,7 @@ final class StateSync {
 
     private void refused(Command command, String text, Set<ServerRef> absent) {
         if (command instanceof SetWeight && text.contains("static LB algorithm")) {
-            // The next round sends the weight as a percentage.
+            // This backend's algorithm accepts only weights of 0 % or 100 %. Remember that for the next attempt.
             fixedWeights.add(command.server().backend());
             return;
         }

@@ -55,7 +55,10 @@ record UserServerCommands(ObservedLimits quirks) {
         }
     }
 
-    /** Ends the maintenance of a server that HAProxy has to check first: it would come back as up. */
+    /**
+     * Adds the commands that end a server's maintenance but leave it down until HAProxy's check passes. Setting it
+     * ready directly would bring it up unchecked.
+     */
     static void comeIn(ServerRef server, List<Command> in) {
         in.add(new SetState(server, Admin.DRAIN));
         in.add(new HealthDown(server));
@@ -73,7 +76,8 @@ record UserServerCommands(ObservedLimits quirks) {
             return;
         }
         if (knownDown) {
-            // HAProxy's own check already holds the server down, and brings it back as soon as it would without us.
+            // Send no command: HAProxy's own check already holds the server down. Left running, that check brings it
+            // back as soon as it would without Outrider.
             return;
         }
         if (now.checkEnabled()) {

@@ -31,9 +31,9 @@ record UserWrittenBackends(List<Found> servers, String algorithm) {
     record Found(ServerPlan plan, ServerState state, boolean backup) {}
 
     /**
-     * Returns true if the backend with these servers was written by hand.
+     * Returns true if the HAProxy backend with these servers was written by hand.
      *
-     * @param asksMore whether HAProxy's check of the servers asks for more than our template would
+     * @param asksMore whether HAProxy's health check of the servers is stricter than the one that Outrider renders
      */
     static boolean is(Collection<Found> servers, boolean asksMore) {
         return asksMore

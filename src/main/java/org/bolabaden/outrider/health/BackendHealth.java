@@ -161,8 +161,8 @@ public record BackendHealth(
         /** What one check meant for the rise/fall machine. */
         enum Step {
             /**
-             * The check changed nothing that counts as flapping, such as a first check or a suspicion of our own
-             * network.
+             * The check adds no flapping penalty. Examples are a first check, and a failure that this node's own
+             * network may have caused.
              */
             NONE(0),
             /** A run of failures or passes ended before it changed the verdict. */
@@ -395,7 +395,10 @@ public record BackendHealth(
         return up || down ? Optional.of(verdict.status()) : Optional.empty();
     }
 
-    /** Returns true if no other host has answered since this backend fell silent. */
+    /**
+     * Returns true if this backend's checks go unanswered and no other host has answered since, so that this node's own
+     * network may be at fault.
+     */
     boolean failedWithoutEvidence() {
         return silence.filter(streak -> streak.worked().isEmpty()).isPresent();
     }

@@ -14,7 +14,10 @@ public enum DecidingRule implements Worded {
     FLAP,
     /** No other host answers either, so the previous verdict stays: see {@link TimeoutStreak}. */
     ISOLATION,
-    /** The backend serves or did serve, and its check has never passed: see {@link FailureWeight}. */
+    /**
+     * The verdict concerns a backend that serves or did serve, but whose health check has never passed and so may be
+     * misconfigured: see {@link FailureWeight}.
+     */
     NEVER_PASSED,
     /** The backend's node reports that it has no container for it. */
     ABSENT,

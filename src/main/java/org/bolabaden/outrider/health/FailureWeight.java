@@ -16,7 +16,9 @@ import org.bolabaden.outrider.registry.Check;
  * @param check the check; empty if unknown
  */
 record FailureWeight(boolean proven, Optional<Check> check) {
-    /** The weight of a check that is known to be configured correctly: each failure counts. */
+    /**
+     * The value for a health check that is known to be configured correctly: every failure counts against the backend.
+     */
     static final FailureWeight FULL = new FailureWeight(true, Optional.empty());
 
     private static final Set<Kind> NO_CONNECTION = Set.of(Kind.REFUSED, Kind.CONNECT_TIMEOUT, Kind.UNREACHABLE);

@@ -223,8 +223,8 @@ public final class HealthTracker implements ProbeListener, Stage {
                 && known.last()
                         .filter(last -> last.passed()
                                 && last.at().isAfter(result.at())
-                                // The pass must have begun within the failed check's timeout. Otherwise all timeouts
-                                // would be ignored after the clock was set back.
+                                // Ignore the timeout only if the passing check began while the failed one was running.
+                                // Otherwise all timeouts would be ignored after the clock was set back.
                                 && last.at()
                                         .isBefore(result.at()
                                                 .plus(backend.check().schedule().timeout())))

@@ -35,7 +35,7 @@ final class IsolationWatch {
         return isolation;
     }
 
-    /** Returns true if an answer from another host would change anything. */
+    /** Returns true while this node needs an answer from another host to tell whether its own network works. */
     boolean waits() {
         return !unheard.isEmpty() || !(link instanceof LocalLinkState.Working);
     }
@@ -67,7 +67,10 @@ final class IsolationWatch {
         }
     }
 
-    /** Records that another host answered, and drops the silent backends that this answer has settled. */
+    /**
+     * Records that another host answered, and stops tracking the unresponsive backends that no longer need evidence
+     * that this node's network works.
+     */
     void onReachable(ReachabilityEvidence sign, Instant now, Predicate<BackendId> stillUnheard) {
         unheard.removeIf(id -> !stillUnheard.test(id));
         link = link.heard(sign);
@@ -75,8 +78,8 @@ final class IsolationWatch {
             end(now, sign.from() + " answers");
         }
         if (!unheard.isEmpty()) {
-            // Probe other hosts again. This answer proves nothing for backends that fell silent after its check began,
-            // and that running check kept its host from getting a new one.
+            // Probe other hosts again for the backends that stopped answering after this probe began. Its answer is too
+            // old to show that our network worked then, and its host got no new probe while it ran.
             reachability.ask();
         }
     }

@@ -18,7 +18,8 @@ public record Latency(double nanos, int samples) {
 
     private static final double GAIN = 0.125;
     private static final double BOUND = 4;
-    // The average is trusted after five samples, when half of the first sample's error is still in it (0.875^5).
+    // The number of samples after which the average latency is trusted. By then the first sample's weight has fallen to
+    // about half (0.875^5).
     private static final int ENOUGH = 5;
 
     public Latency {

@@ -24,7 +24,7 @@ sealed interface LocalLinkState {
     record Working() implements LocalLinkState {}
 
     /**
-     * A backend is silent, and other hosts are being asked.
+     * A backend does not answer, and other hosts are being probed to learn whether this node's network works.
      *
      * @param since no host has answered since this time
      */

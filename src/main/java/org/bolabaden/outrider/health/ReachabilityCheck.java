@@ -15,12 +15,13 @@ public interface ReachabilityCheck {
      */
     boolean isRemote(Backend backend, Optional<InetAddress> address);
 
-    /** Returns the witnesses that are asked beside the other backends, for messages. */
+    /** Returns, for messages, the hosts other than backends that are probed to test this node's network. */
     List<String> witnesses();
 
     /**
-     * Has the witnesses and some other backends ({@link HealthTracker#others}) checked soon; their answers go to
-     * {@link HealthTracker#onReachable}. It is called often while a backend is silent, so calls must be batched.
+     * Requests a test of this node's network by probing reference hosts, such as peers and gateways, and some other
+     * backends ({@link HealthTracker#others}). Answers go to {@link HealthTracker#onReachable}. It is called often
+     * while a backend does not answer, so implementations must batch the calls.
      */
     void ask();
 

@@ -32,7 +32,7 @@ record TimeoutStreak(Instant since, Optional<Instant> worked, Verdict before) {
         COUNTS,
         /** No other host has answered yet. */
         UNKNOWN,
-        /** The network was down and came back, so the streak proves nothing. */
+        /** This node's network was down and came back, so the unanswered checks do not count against the backend. */
         WORTHLESS
     }
 
@@ -48,7 +48,8 @@ record TimeoutStreak(Instant since, Optional<Instant> worked, Verdict before) {
     }
 
     /**
-     * Returns whether the streak counts against the backend.
+     * Returns whether this streak of unanswered checks counts against the backend, which it does only if this node's
+     * network worked meanwhile.
      *
      * @param lastBegan when the streak's last check started
      */

@@ -36,7 +36,10 @@ public final class Witnesses {
 
     private Witnesses() {}
 
-    /** Returns up to {@value #MOST} witnesses, the configured ones first. */
+    /**
+     * Returns up to {@value #MOST} hosts to probe as a test of this node's network: the configured ones, then peers,
+     * then gateways.
+     */
     public static List<Endpoint> of(NodeSettings settings, Registry registry, List<InetAddress> gateways) {
         Set<Endpoint> all = new LinkedHashSet<>(settings.healthChecks()
                 .judgement()

@@ -139,7 +139,8 @@ public final class HistoryStage implements Stage {
         Sample sample = look();
         lastHealthySample =
                 Optional.of(sample).filter(seen -> seen.overview().causes().isEmpty());
-        // The cost of a sample grows with the number of backends, and must stay a small part of what their checks cost.
+        // Sample the history less often when there are many backends, so that it stays cheap beside their health
+        // checks.
         return INTERVAL.multipliedBy(Math.clamp(sample.backends() / BACKENDS_PER_INTERVAL, 1, MOST_INTERVALS));
     }
 
@@ -152,7 +153,7 @@ public final class HistoryStage implements Stage {
         try {
             AtomicFile.clear(directory);
         } catch (IOException notThere) {
-            // The next write reports what is wrong with the directory.
+            // Ignore a failed clean-up: the next write reports what is wrong with the history directory.
         } finally {
             writing.unlock();
         }

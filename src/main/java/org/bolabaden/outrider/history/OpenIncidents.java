@@ -14,8 +14,8 @@ final class OpenIncidents {
     // A shorter fault is no incident: the backends of a dying node fall one after the other, and each is a cause of its
     // own for a moment.
     static final Duration SHORTEST = Duration.ofSeconds(5);
-    // After a start it takes up to six requests to learn that a peer is still silent, so earlier incidents stay open
-    // this long.
+    // How long after a restart the previous process's incidents stay open without being seen again. It takes up to six
+    // requests to learn that a peer still does not answer.
     static final Duration SETTLING = Duration.ofSeconds(20);
 
     private final Map<String, Entry> open = new LinkedHashMap<>();

@@ -135,8 +135,9 @@ sealed interface Acl {
         }
 
         /**
-         * Returns true if this test may match some of the names that a wildcard host such as {@code *.example.org}
-         * stands for. Tests of a whole name, a suffix or a domain with a dot are covered by sample hosts of their own.
+         * Returns true if this ACL may match some of the names under a wildcard host such as {@code *.example.org}.
+         * Matches of a whole name, a suffix or a dotted domain need not count here, since the import tries those names
+         * separately.
          */
         private boolean mayHoldAtTheStar(String host) {
             int dot = value.indexOf('.');

@@ -20,7 +20,10 @@ import org.bolabaden.outrider.registry.HostPattern;
 
 /** Reads the conditions of a section of haproxy.cfg. A test that it does not know is {@link Truth#UNKNOWN}, never true or false. Pure. */
 final class AclReader {
-    /** The facts about a request that HAProxy has when a rule runs. A test of anything else depends on the timing. */
+    /**
+     * The ACL fetches, such as {@code src} or {@code path}, whose values HAProxy surely has at each stage of a request.
+     * The result of any other fetch depends on timing.
+     */
     enum Knowledge {
         ADDRESS("src"),
         RESPONSE("src|ssl_fc"),
@@ -171,8 +174,8 @@ final class AclReader {
         if (match.matches("str|end|dom") && !HostPattern.parse(whole).equals(Optional.of(whole))) {
             return Truth.UNKNOWN;
         }
-        // Outrider's edges ignore the port in a host, so a test with a port is understood only if that is the
-        // frontend's own.
+        // An ACL for "host:port" can be converted only if the frontend binds that port, since Outrider's proxies ignore
+        // the port in the Host header. With another port it counts as unknown.
         return new Acl.Host(match, name)
                 .and(host.group(2) == null || ports.contains(host.group(2)) ? Truth.TRUE : Truth.UNKNOWN);
     }

@@ -36,7 +36,7 @@ final class AllowedAddresses {
         return Optional.of(lists);
     }
 
-    /** Restricts the draft's {@code allow} to the addresses that are also in these ranges. */
+    /** Restricts the imported service's {@code allow} list to the addresses that are also in these ranges. */
     static void narrow(ServiceDraft draft, List<String> ranges) {
         List<String> before =
                 draft.keys.path("allow").valueStream().map(JsonNode::asText).toList();

@@ -40,7 +40,7 @@ final class BalancerKeys {
                 .anyMatch(service -> !service.servers().isEmpty());
     }
 
-    /** Gives the draft its backends, or returns why it has none. */
+    /** Adds the Traefik router's servers to the imported service as backends, or returns why there are none. */
     Optional<String> say(Router router) {
         draft.pool = router.service();
         service(router.protocol(), router.service());
@@ -73,7 +73,7 @@ final class BalancerKeys {
             lost.add("it leads to no server in these files" + (name.isEmpty() ? "" : ": " + name + " is missing"));
         } else {
             UnreadKeys keys = UnreadKeys.ofElement(service.definition());
-            // The chain resolver handles the service's middlewares.
+            // Mark the Traefik service's key "middlewares" as handled, since ChainResolver reads it.
             keys.harmless("middlewares");
             balancer(service, keys);
             parts(service, keys);

@@ -91,7 +91,10 @@ final class ContainerLabels {
         return container.unclear().orElse(enabled ? RouterReader.NO_RULE : "it publishes no port and has no host name");
     }
 
-    /** Traefik makes a router for a container that has none. Its rule is known from the API alone. */
+    /**
+     * Adds the default router that Traefik creates for a container whose labels define none, if Traefik's API has told
+     * its rule. No other source has that rule.
+     */
     private void addDefaultRouter() {
         String name = RunningRouters.defaultName(container);
         if (new KeyTree(root).at("http", "routers").keys().isEmpty()
@@ -143,7 +146,8 @@ final class ContainerLabels {
         String scheme = protocol == Protocol.HTTP ? remove(server, "scheme").asText("http") + "://" : "";
         String port = remove(server, "port").asText("");
         if (balancer.has("servers")) {
-            // Traefik has no label "servers", so the key is renamed to count as unknown.
+            // "servers" is not a valid Traefik label. Rename it, so that the import reports it as an unknown key
+            // instead of overwriting it below.
             balancer.set("servers[]", balancer.remove("servers"));
         }
         balancer.putArray("servers").add(server);

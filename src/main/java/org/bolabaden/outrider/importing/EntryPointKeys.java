@@ -4,7 +4,7 @@ import java.util.List;
 import org.bolabaden.outrider.traefik.model.EntryPoint;
 import org.bolabaden.outrider.traefik.model.KeyTree;
 
-/** Accounts for the keys of the entry point at which a router takes its requests. */
+/** Reports the settings of a router's Traefik entry point that the imported service loses. */
 final class EntryPointKeys {
     // Other classes handle these keys: ChainResolver the middlewares, RouterReader the TLS defaults, and
     // TraefikEntrance the address and the redirection.
@@ -27,8 +27,8 @@ final class EntryPointKeys {
                 .forEach(key -> draft.lacks(key + of));
         List<String> proxies = keys.dropped("proxyProtocol.trustedIPs proxyProtocol.insecure");
         if (draft.keys.has("allow") || draft.keys.has("forward_auth")) {
-            // Without the PROXY header every visitor has the load balancer's address, which a list or a login server
-            // may let in.
+            // The import drops proxyProtocol, so every visitor would have the load balancer's address, which an allow
+            // list or a login server may let in. Make the service refuse all clients instead.
             proxies.forEach(key -> draft.close(key + of));
         } else {
             proxies.forEach(key -> draft.lacks(key + of));

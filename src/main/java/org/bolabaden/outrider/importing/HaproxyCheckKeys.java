@@ -20,8 +20,8 @@ record HaproxyCheckKeys(ServiceDraft draft) {
                     + "|send (AUTH [^\r\n]+|PING|info( replication)?|QUIT)\r?\n|expect r?string (\\+?OK|\\+?PONG|role:(master|slave)))");
 
     /**
-     * Takes the check's lines from a section. The last check option counts, and a section's own steps replace those of
-     * its defaults.
+     * Converts the health check lines of a haproxy.cfg section, and marks them as handled. The last check option wins,
+     * and the section's own {@code http-check} or {@code tcp-check} lines replace those of its defaults.
      */
     static void take(ProxySection section, UnreadLines lines, boolean http, ServiceDraft draft) {
         HaproxyCheckKeys check = new HaproxyCheckKeys(draft);

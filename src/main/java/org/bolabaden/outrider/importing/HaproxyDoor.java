@@ -13,7 +13,7 @@ import org.bolabaden.outrider.importing.ProxySection.Line;
  * @param line the first line that binds it
  * @param port 0 for a socket, a range of ports or a variable
  * @param everywhere whether it is bound at all addresses
- * @param draft the keys and notes for every request that comes in at this port
+ * @param draft the services.yaml keys and comments for every service that is imported from this port
  */
 record HaproxyDoor(HaproxyProxy frontend, Line line, int port, boolean tls, boolean everywhere, ServiceDraft draft) {
     private static final Pattern FLAGS = Pattern.compile(

@@ -19,7 +19,7 @@ final class HaproxyEntrance {
     private final Map<List<RequestWalk>, RequestFate> fates = new HashMap<>();
 
     /**
-     * Creates the entrance.
+     * Creates the model of how HAProxy routes the requests that arrive at the given frontend ports.
      *
      * @param doors a single port, or the port with TLS and then the plain one
      */
@@ -32,7 +32,7 @@ final class HaproxyEntrance {
         return doors.getFirst();
     }
 
-    /** The tests of that kind in all rules that a request may meet, as often as they are used. */
+    /** Returns the ACL tests of the given class in the rules of these frontends and their backends, with duplicates. */
     <T extends Acl> Stream<T> tests(Class<T> kind) {
         return doors.stream()
                 .map(HaproxyDoor::frontend)

@@ -23,7 +23,7 @@ final class HaproxyKeys {
     private HaproxyKeys() {}
 
     /**
-     * Takes a backend's settings from its lines.
+     * Converts the settings of a haproxy.cfg backend into keys of services.yaml, and marks their lines as handled.
      *
      * @param http whether the frontend speaks HTTP
      */

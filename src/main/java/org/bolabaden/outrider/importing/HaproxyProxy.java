@@ -43,8 +43,8 @@ record HaproxyProxy(
         lines.takeLast("compression algo .+").filter(_ -> http).ifPresent(_ -> common.keys.put("compress", true));
         List<HaproxyRule> rules = RuleReader.take(section, lines, http);
         List<Line> binds = section.isFrontend() ? lines.take("bind .+") : List.of();
-        // Backend settings are taken from every section, since a frontend inherits them from its defaults too, without
-        // effect.
+        // Read backend settings in frontends too. A frontend inherits them from "defaults" without effect, and they
+        // would otherwise count as unknown lines.
         ServiceDraft backend = HaproxyKeys.take(section, lines, http);
         lines.rest().forEach(line -> common.close(line.toString()));
         backend.adopt(common);

@@ -26,7 +26,7 @@ record HaproxyRule(Line line, Stage stage, Action action, Acl condition) {
         REFUSE,
         LOGIN,
         TO_HTTPS,
-        /** HAProxy answers itself: any other redirect, a fixed page, its statistics. */
+        /** HAProxy answers the request itself: with a fixed page, its statistics, or a redirect other than to HTTPS. */
         ANSWER,
         HEADER,
         STRIP,

@@ -15,9 +15,9 @@ import org.bolabaden.outrider.traefik.model.Middleware;
  * out, the imported service refuses all clients.
  */
 final class MiddlewareKeys {
-    // These types can be dropped: without them no request gets through that was refused before.
+    // The Traefik middleware types that the import can safely drop, since none of them keeps visitors out.
     private static final Set<String> HARMLESS = Set.of("errors", "contenttype", "grpcweb", "circuitbreaker");
-    // The keys that refuse or redirect, in the order in which both edges apply them.
+    // The keys of services.yaml that refuse or redirect requests, in the order in which Traefik and HAProxy apply them.
     private static final List<String> GATES =
             List.of("allow", "rate_limit", "redirects", "basic_auth", "forward_auth", "max_body");
     private static final Pattern MOVED_HOST =
@@ -80,7 +80,8 @@ final class MiddlewareKeys {
         return !draft.isTcp()
                 && switch (one.type()) {
                     case "retry" -> {
-                        // Both proxies retry for every service, so the middleware needs no key.
+                        // Traefik's retry middleware needs no key in services.yaml: Outrider configures retries for
+                        // every service in both proxies.
                         keys.harmless("attempts initialInterval");
                         keys.dropped(
                                         "timeout status maxRequestBodyBytes disableRetryOnNetworkError retryNonIdempotentMethod")

@@ -5,10 +5,10 @@ import java.util.List;
 import org.bolabaden.outrider.importing.ProxySection.Line;
 
 /**
- * A host and a path of services.yaml, with HAProxy's treatment of their requests.
+ * A candidate service of the haproxy.cfg import: a host and a path, and what HAProxy does with their requests.
  *
- * @param meant the treatment of the requests that the ACLs for this place mean
- * @param fate a copy of that, which gathers the notes on all other requests that fall to this service
+ * @param meant what HAProxy does with the requests at which the ACLs for this host and path are aimed
+ * @param fate a copy of {@code meant}, which collects comments on the other requests that the service will get
  */
 record PlacedService(String host, String path, RequestFate meant, RequestFate fate) {
     /**
@@ -16,8 +16,8 @@ record PlacedService(String host, String path, RequestFate meant, RequestFate fa
      * own.
      */
     boolean standsFor(PlacedService closer) {
-        // A host that another line of haproxy.cfg routes is not left to a wildcard, even for the same backend: checks
-        // and certificates need its name.
+        // Keep a separate service for a host with its own routing line in haproxy.cfg, even if a wildcard leads to the
+        // same backend: health checks and certificates need the host's name.
         boolean ownRoute = closer.meant.isServed()
                 && closer.path.isEmpty()
                 && !closer.meant.line().equals(meant.line());
@@ -27,8 +27,8 @@ record PlacedService(String host, String path, RequestFate meant, RequestFate fa
     }
 
     /**
-     * Records that this service will also get other requests. If HAProxy treated them differently, the service gets a
-     * comment; if more strictly, it refuses all clients.
+     * Records that the imported service will also get requests that its rule in haproxy.cfg was not aimed at. If
+     * HAProxy treated them differently, the service gets a comment; if more strictly, it refuses all clients.
      */
     void alsoGets(String requests, RequestFate other) {
         if (meant.isLike(other)) {
@@ -57,7 +57,7 @@ record PlacedService(String host, String path, RequestFate meant, RequestFate fa
         draft.notes.add("allow lets no client in, so that these requests do not fall to a wider service");
     }
 
-    /** Returns the draft of the service, for one host and path or for several that are treated alike. */
+    /** Builds the service for services.yaml, for one host and path or for several that HAProxy treats alike. */
     ServiceDraft draft(String file, HaproxyDoor door, RuleHosts reach) {
         ProxySection frontend = door.frontend().section();
         String name = fate.isServed() ? fate.backend() : frontend.name();

@@ -11,7 +11,7 @@ import org.bolabaden.outrider.importing.ProxySection.Line;
  *
  * @param line the line that decides; empty if no rule takes the request
  * @param backend the backend whose servers get the request; empty if none does
- * @param draft must not be changed, since many samples share a fate
+ * @param draft the resulting keys and comments; must not be changed, since many sample requests share this object
  */
 record RequestFate(Optional<Line> line, String backend, boolean toHttps, ServiceDraft draft) {
     /**
@@ -51,8 +51,8 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
                             default -> " has HAProxy answer these requests itself";
                         })
                 .ifPresent(draft.notes::add);
-        // The comments also name the rules before the deciding one, since those may have sent some of the requests
-        // elsewhere.
+        // Also name the earlier haproxy.cfg rules in the imported service's comments, since those rules may have sent
+        // some of the requests elsewhere.
         walk.steps().stream()
                 .filter(rule -> rule.action() != Action.REFUSE
                         && rule.action() != Action.HEADER
@@ -98,7 +98,7 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
         return new RequestFate(line, backend, toHttps, own);
     }
 
-    /** Describes what happened to these requests, for a comment in services.yaml. */
+    /** Describes what the imported haproxy.cfg did with such requests, for a comment in services.yaml. */
     String told() {
         if (isServed()) {
             return line.orElseThrow() + " sent such requests to " + backend
@@ -108,8 +108,8 @@ record RequestFate(Optional<Line> line, String backend, boolean toHttps, Service
     }
 
     /**
-     * Returns true if the service made for the other request could let a visitor through whom HAProxy refused for this
-     * one.
+     * Returns true if HAProxy guards this request more strictly than {@code other}, so that the service imported for
+     * {@code other} could let in a visitor whom HAProxy refused.
      */
     boolean isStricterThan(RequestFate other) {
         Stream<String> guards = backend.equals(other.backend)

@@ -32,7 +32,8 @@ record RequestWalk(List<HaproxyRule> steps, Optional<HaproxyRule> end) {
         }
         RequestWalk back =
                 through(HaproxyRule.given(backends.apply(front.backend().get()), request));
-        // An answer passes the backend's rules before the frontend's.
+        // Order the rules as HAProxy runs them: frontend then backend for the request, and the reverse for the
+        // response.
         List<HaproxyRule> steps = Stream.of(
                         front.during(false), back.during(false), back.during(true), front.during(true))
                 .flatMap(Function.identity())

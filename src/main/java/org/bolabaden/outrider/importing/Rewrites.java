@@ -34,8 +34,8 @@ final class Rewrites {
     }
 
     /**
-     * Marks the rewrites that are understood: those in a backend, after its last test of a host or path. Any other
-     * counts as unknown.
+     * Returns the rules with each rewrite of a path prefix or the Host header marked as convertible or unknown. The
+     * import converts one only in a backend, and only if no later rule depends on the host or path.
      */
     static List<HaproxyRule> checked(List<HaproxyRule> rules, ProxySection section) {
         Deque<HaproxyRule> checked = new ArrayDeque<>();
@@ -56,8 +56,9 @@ final class Rewrites {
     }
 
     /**
-     * Returns the rules for a prefix that is stripped. An expression without an anchor also matches in the middle of
-     * other paths, which counts as unknown.
+     * Splits a haproxy.cfg rule that strips a path prefix in two: a strip for the paths with that prefix, and an
+     * unknown action for all others. The second applies only if the regular expression lacks {@code ^}, since it may
+     * then match in the middle of a path.
      */
     private static List<HaproxyRule> strip(HaproxyRule rule, String prefix) {
         String expression = rule.line().word(2);

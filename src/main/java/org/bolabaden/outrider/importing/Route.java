@@ -8,12 +8,12 @@ import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
- * A router of the imported Traefik, and what becomes of it. A router that is left out still matters: another service
- * gets its requests.
+ * A Traefik router, and the service that the import makes of it. A router that is not imported still matters, since
+ * another service gets its requests.
  *
- * @param rule the requests that it may take, even if its text cannot be read
- * @param draft its service, even if that is left out
- * @param leftOut why services.yaml does not get the draft
+ * @param rule matches every request that the router may get, even if its own rule cannot be parsed
+ * @param draft the service for services.yaml, built even if it is not imported
+ * @param leftOut why the router is not imported; empty if it is
  */
 record Route(Router router, Rule rule, List<TraefikEntrance> entrances, ServiceDraft draft, Optional<String> leftOut) {
     /** The keys by which a service refuses or redirects a request. */
@@ -49,8 +49,8 @@ record Route(Router router, Rule rule, List<TraefikEntrance> entrances, ServiceD
     }
 
     /**
-     * Returns true if this router refuses a request that the other route's service would serve, or overwrites a header
-     * for the same server.
+     * Returns true if this router has a protection that the service imported from {@code other} lacks: it refuses or
+     * redirects more requests, or overwrites a request header for the same servers.
      */
     boolean asksMoreThan(Route other) {
         return draft.isClosed()

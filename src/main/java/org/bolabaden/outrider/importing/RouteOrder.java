@@ -70,7 +70,8 @@ final class RouteOrder {
                 .filter(claim -> !claim.route.isTcp() && (path + "/").startsWith(claim.path + "/"))
                 .map(Claim::route)
                 .findFirst();
-        // Compare every matching tcp service, not only the closest one, since each gets a port of its own.
+        // Check the routing before and after the import for the closest http service and for every matching tcp
+        // service, since each tcp service gets a port of its own.
         Stream.concat(ours.stream(), claims.stream().map(Claim::route).filter(Route::isTcp))
                 .forEach(service -> served(service, near, host, path));
         for (Route route : near) {
@@ -132,7 +133,10 @@ final class RouteOrder {
         }
     }
 
-    /** {@code paths: [/docs]} takes /docs, and PathPrefix(`/docs/`) does not. A redirect keeps that request from the backend. */
+    /**
+     * Adds a redirect from /docs to /docs/ for a rule such as PathPrefix(`/docs/`), and returns true if one is needed.
+     * The imported {@code paths: [/docs]} would otherwise pass /docs to the backend, which Traefik did not.
+     */
     private boolean redirectSlash(Route ours, String host, String path) {
         boolean fits = ours.draft().reach.paths().contains(path)
                 && TraefikSamples.answer(ours, host, path) == Answer.NO
@@ -162,7 +166,8 @@ final class RouteOrder {
                 continue;
             }
             if (route.isTcp() != like.isTcp()) {
-                // A TCP router takes the connection first, unless an HTTPS router names the host.
+                // Priorities do not apply between TCP and HTTP routers: Traefik gives the connection to the TCP router,
+                // unless an HTTPS router names the host.
                 if (route.isTcp()
                         && (!entrance.tls()
                                 || (!like.rule().hosts().contains(host)
@@ -171,7 +176,8 @@ final class RouteOrder {
                 }
             } else if (route.priority() >= lowest) {
                 takers.add(route);
-                // Traefik may have dropped a router that is not understood, and then the next one counts.
+                // Rule out routers of lower priority only if this one was fully converted. Otherwise it may be invalid,
+                // and Traefik may have used the next one.
                 boolean works = route.isImported() && !route.draft().isClosed();
                 lowest = answer == Answer.YES && works ? route.priority() : lowest;
             }

@@ -79,7 +79,7 @@ final class RouterReader {
                 router, entrances.isEmpty() ? "" : entrances.getFirst().entryPoint());
     }
 
-    /** Fills the draft, and returns why it has no backend; empty if it has one. */
+    /** Converts the Traefik router into a service. Returns why the service has no backend; empty if it has one. */
     private Optional<String> convert() {
         keys.harmless(ELSEWHERE + " observability tls.domains");
         keys.dropped("respondingTimeouts").forEach(draft::lacks);

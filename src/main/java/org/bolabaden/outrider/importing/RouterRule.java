@@ -49,7 +49,10 @@ record RouterRule(RuleHosts reach, Rule taken, Optional<String> fault) {
         return new RouterRule(NOWHERE, taken, Optional.of(fault));
     }
 
-    /** A rule that cannot be read may take the hosts in its text; one without any may take all. */
+    /**
+     * Returns a stand-in for a Traefik rule that cannot be parsed. It may match the hosts that the text names, or any
+     * host if the text names none or contains a variable.
+     */
     private static Rule guessed(String text) {
         try {
             Rule guess = Rule.readOrGuess(text);
@@ -61,7 +64,7 @@ record RouterRule(RuleHosts reach, Rule taken, Optional<String> fault) {
         }
     }
 
-    /** A variable that was not filled in may have any value. */
+    /** Returns the Traefik rule with each unresolved variable treated as possibly matching any value. */
     private static Rule withAnyValue(Rule rule) {
         return switch (rule) {
             case Rule.All all ->

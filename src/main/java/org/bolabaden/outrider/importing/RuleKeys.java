@@ -35,7 +35,10 @@ record RuleKeys(HaproxyDoor door, ServiceDraft draft) {
         }
     }
 
-    /** Converts the rule that chose the backend. If it holds only for some addresses, these become {@code allow}. */
+    /**
+     * Converts the condition of the haproxy.cfg rule that chose the backend. If it matches only some client addresses,
+     * these become the service's {@code allow} list.
+     */
     void route(HaproxyRule rule) {
         if (!rule.condition().equals(Truth.TRUE)) {
             allow(rule.condition().negated());

@@ -40,7 +40,7 @@ final class RuleReader {
     }
 
     /**
-     * Takes the rules from a section's lines.
+     * Parses the request and response rules of a haproxy.cfg section, and marks their lines as handled.
      *
      * @param http whether the frontend speaks HTTP; otherwise rules for HTTP stay unread
      */
@@ -101,8 +101,8 @@ final class RuleReader {
     }
 
     /**
-     * Adds a rule for a page that HAProxy serves itself. The statistics take every address that begins with theirs. A
-     * page with a query takes only some requests for its path.
+     * Adds a rule for a page that HAProxy serves itself. {@code stats uri} matches as a path prefix, and
+     * {@code monitor-uri} exactly. A URI with a query matches only some requests for its path.
      */
     private void page(Line line, Stage stage, String uri) {
         boolean query = uri.contains("?");

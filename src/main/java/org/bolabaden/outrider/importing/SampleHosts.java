@@ -19,8 +19,9 @@ final class SampleHosts {
     private SampleHosts() {}
 
     /**
-     * The hosts that a service could have, the widest first, each with a sample of every kind of name that it takes. The first sample
-     * is the host itself. The others are those that a test tells apart and services.yaml cannot, such as {@code *.*.example.org}.
+     * Maps each host that an imported service could have, the widest first, to the sample names with which the rules of
+     * haproxy.cfg are tried for it. The first sample is the host itself. The others are names that an ACL singles out
+     * but services.yaml cannot express, such as {@code *.*.example.org}.
      */
     static Map<String, List<String>> of(List<Acl.Host> tests) {
         Map<String, List<String>> hosts = new LinkedHashMap<>();
@@ -38,7 +39,7 @@ final class SampleHosts {
         return hosts;
     }
 
-    /** Returns that host and the patterns that may take it, the closest first. */
+    /** Returns the host and the wildcards that cover it: {@code a.example.org}, {@code *.example.org}, {@code *}. */
     static Stream<String> wider(String host) {
         return Stream.of(host, host.replaceFirst("^[^.]*", EVERY), EVERY).distinct();
     }

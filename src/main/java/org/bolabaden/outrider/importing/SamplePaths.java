@@ -22,9 +22,10 @@ final class SamplePaths {
     private SamplePaths() {}
 
     /**
-     * The paths that a service could have, the shortest first, each with a sample of every kind of path that it takes. The first sample
-     * is the one that its tests mean. The others are those that services.yaml cannot tell from it: {@code path_beg /api} also takes
-     * {@code /api*}, which here is a sample of the path above.
+     * Maps each path that an imported service could have, the shortest first, to the sample request paths with which
+     * the rules of haproxy.cfg are tried for it. The first sample is the typical one. The others go to the same
+     * service, though HAProxy may treat them differently: {@code path_beg /api} also matches {@code /apix}, which
+     * services.yaml routes to the parent path of {@code /api}.
      */
     static Map<String, List<String>> of(List<Acl.Path> tests) {
         Set<String> stems =
@@ -50,7 +51,7 @@ final class SamplePaths {
         return paths;
     }
 
-    /** Returns that path of services.yaml and all shorter paths that take it, the closest first. */
+    /** Returns a path of services.yaml and its parents, such as {@code /a/b}, {@code /a} and the empty root path. */
     static Stream<String> wider(String path) {
         return Stream.iterate(
                         Optional.of(path),
@@ -66,8 +67,8 @@ final class SamplePaths {
     }
 
     /**
-     * Returns sample paths that the ACL test matches. For a test that ignores case, it adds a spelling in the other
-     * case below each known path that the test's path begins with.
+     * Returns sample request paths that the ACL matches. If it ignores case, they include variants in which the part
+     * after each known parent path has its case changed.
      */
     private static Stream<String> strays(Acl.Path test, Set<String> stems) {
         String value = test.value();

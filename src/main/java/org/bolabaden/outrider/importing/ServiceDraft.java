@@ -27,7 +27,10 @@ final class ServiceDraft implements Finding {
     /** The name of a tcp service; empty for an http service, which is named after its host. */
     final String name;
 
-    /** The original's name for the service's servers. Servers under another name are another application. */
+    /**
+     * The name of the Traefik service or HAProxy backend from which this service is imported. Different names are taken
+     * for different applications.
+     */
     String pool = "";
 
     private final String from;
@@ -39,7 +42,10 @@ final class ServiceDraft implements Finding {
         this.reach = reach;
     }
 
-    /** Creates a partial draft with keys, backends and notes but no hosts, for other drafts to {@link #adopt}. */
+    /**
+     * Creates a fragment of an imported service, with keys, backends and comments but no hosts, which whole services
+     * merge in by {@link #adopt}.
+     */
     static ServiceDraft part() {
         return new ServiceDraft("", "", new RuleHosts(List.of("*"), List.of()));
     }
@@ -109,13 +115,15 @@ final class ServiceDraft implements Finding {
         notes.add("left out: " + what);
     }
 
-    /** Closes the service to all clients, for a reason that is a whole sentence. */
+    /** Makes the imported service refuse all clients, with a comment that gives the reason after "because". */
     void closeBecause(String reason) {
         closed = true;
         notes.add("closed by allow, because " + reason);
     }
 
-    /** Closes the service to all clients, because a setting that may keep some clients out is not understood. */
+    /**
+     * Makes the imported service refuse all clients, because the named setting may be a guard and cannot be converted.
+     */
     void close(String what) {
         closed = true;
         notes.add("closed by allow until you have said this in its place: " + what);

@@ -45,7 +45,10 @@ public final class ServicesText {
     private final Map<String, ServiceDraft> drafts = new TreeMap<>();
     private final Map<String, Set<String>> origins = new HashMap<>();
     private final List<Finding.LeftOut> leftOut = new ArrayList<>();
-    /** Guarded tcp services that are left out: the others at their ports would get their connections. */
+    /**
+     * The tcp services that have a guard and could not be imported. Other services at their ports would get their
+     * connections, and so are made to refuse all clients.
+     */
     private final List<ServiceDraft> lostAtPorts = new ArrayList<>();
 
     private ServicesText(Registry existing) {
@@ -200,8 +203,8 @@ public final class ServicesText {
     }
 
     /**
-     * Closes the services that would get the requests of a guarded service that was left out. One with a guard of its
-     * own is closed too, since that guard may let in clients that the lost one kept out.
+     * Makes imported services refuse all clients if they would get the requests of a guarded service that could not be
+     * imported. That includes those with a guard of their own, which may be weaker.
      */
     private void closeBeside(Finding.LeftOut out) {
         out.guarded().stream()

@@ -19,7 +19,7 @@ import org.bolabaden.outrider.traefik.model.LabelAdapter;
  *
  * @param entryPoints by name in lower case; none if the configuration was not read
  * @param container Traefik's own, which publishes the entry points
- * @param closedBy the unread or unknown settings that close all routers
+ * @param closedBy the unread or unknown settings that make every imported service refuse all clients
  */
 record StaticSettings(
         KeyTree tree, Map<String, EntryPoint> entryPoints, Optional<Container> container, List<String> closedBy) {

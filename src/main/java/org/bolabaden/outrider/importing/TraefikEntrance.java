@@ -25,8 +25,8 @@ record TraefikEntrance(String entryPoint, boolean tls, Optional<String> limit) {
             Comparator.comparing((TraefikEntrance one) -> one.limit.isPresent()).thenComparing(one -> !one.tls);
 
     /**
-     * Returns a router's entrances, with the one that is most like Outrider's edge first. An entry point that redirects
-     * all requests gives none.
+     * Returns the entry points at which a router takes requests, with the one most like Outrider's own public ports
+     * first. Entry points that redirect all requests are left out.
      */
     static List<TraefikEntrance> of(Router router, StaticSettings settings) {
         List<String> names = router.entryPoints().stream()
@@ -55,7 +55,8 @@ record TraefikEntrance(String entryPoint, boolean tls, Optional<String> limit) {
             return new TraefikEntrance(SECURE, tls || router.protocol() == Protocol.HTTP, Optional.empty());
         }
         if (name.matches("http|web")) {
-            // A router at the plain entry point may have tls only to order a certificate, so it counts as plain.
+            // Assume plain HTTP at an entry point named "http" or "web", even if the router sets tls: it may do so only
+            // to order a certificate.
             return new TraefikEntrance(PLAIN, false, Optional.empty());
         }
         return new TraefikEntrance(name, tls, Optional.of(name).filter(other -> router.protocol() == Protocol.HTTP));
@@ -121,7 +122,7 @@ record TraefikEntrance(String entryPoint, boolean tls, Optional<String> limit) {
         return tls && limit.filter(where -> where.endsWith(":80)")).isPresent();
     }
 
-    /** Returns true if a router at this entrance and one at that compete for requests. */
+    /** Returns true if the entry point and the use of TLS are the same, so that their routers compete for requests. */
     boolean isSame(TraefikEntrance other) {
         return entryPoint.equals(other.entryPoint) && tls == other.tls;
     }

@@ -61,8 +61,8 @@ final class TraefikImport {
     }
 
     /**
-     * Marks the routers as left out whose services would be invalid in services.yaml. Of several routers for one host
-     * and path only one stays, chosen by public entry point, then TLS, then priority.
+     * Excludes from the import each router whose service would be invalid in services.yaml. Of several routers for one
+     * host and path only one is imported: preferably at a public entry point, then with TLS, then of highest priority.
      */
     private static List<Route> placed(List<Route> routes) {
         Map<String, Route> owners = new HashMap<>();

@@ -85,12 +85,15 @@ final class TraefikSamples {
         return paths;
     }
 
-    /** Whether a route takes the requests that this sample stands for. */
+    /** Returns whether the Traefik router's rule matches the requests that a sample host and path represent. */
     static Answer answer(Route route, String host, String path) {
         return answer(route.rule(), host, path, host.contains(ANY_LABEL) && isUnsampled(route, host));
     }
 
-    /** Returns true if the route's patterns could not be converted, or take only some of the names that this host stands for. */
+    /**
+     * Returns true if one sample host cannot show whether the router matches all names under a wildcard: its host
+     * patterns could not be converted, or match only some of those names.
+     */
     private static boolean isUnsampled(Route route, String host) {
         List<String> patterns = route.draft().reach.hosts();
         String ofOneLabel = host.replace(TWO_LABELS, ANY_LABEL);
@@ -108,8 +111,8 @@ final class TraefikSamples {
     }
 
     /**
-     * Evaluates a rule for a sample. With {@code unsampled}, the host stands for many names, and the route's own host
-     * patterns have no sample.
+     * Returns whether a Traefik rule matches a sample host and path. With {@code unsampled}, the host represents many
+     * names that may match differently, so a host regexp gives "perhaps" unless it seems to match every name.
      */
     private static Answer answer(Rule rule, String host, String path, boolean unsampled) {
         return switch (rule) {
@@ -140,7 +143,9 @@ final class TraefikSamples {
         };
     }
 
-    /** The text with which every path begins that the expression takes; empty if that is not plain to see. */
+    /**
+     * Returns the literal prefix of a path regexp, such as {@code /api/} for {@code ^/api/.+}; empty if none is clear.
+     */
     private static String beginning(Rule.Matcher regex) {
         String text = regex.argument();
         return text.startsWith("^/") && !text.contains("|")

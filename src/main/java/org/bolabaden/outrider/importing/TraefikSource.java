@@ -16,11 +16,11 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  * The configuration that one file, one container or the API gives to Traefik.
  *
  * @param origin gives for a router's name the place where the user finds it
- * @param tree the sections, for the servers transports, which the model does not have
- * @param closedBy the reasons that close all its routers
+ * @param tree the raw keys, needed for {@code serversTransports}, which {@code config} lacks
+ * @param closedBy the reasons why every service imported from this source must refuse all clients
  * @param unreachable why other nodes cannot reach a service's server, by the service's full name
  * @param absent why its routers are not imported, although they may take requests
- * @param others its findings apart from routers
+ * @param others the import's results for this source that do not come from routers
  */
 record TraefikSource(
         UnaryOperator<String> origin,

@@ -31,7 +31,8 @@ final class UnreadKeys {
     }
 
     /**
-     * Takes the value at a path such as {@code tls.options}. The caller accounts for it and for everything below it.
+     * Returns the value at a key path such as {@code tls.options}, and marks it and all keys below it as handled by the
+     * import.
      */
     KeyTree take(String path) {
         List<String> spelt = new ArrayList<>();

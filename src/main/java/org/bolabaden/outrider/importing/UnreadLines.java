@@ -19,7 +19,10 @@ final class UnreadLines {
         left = new ArrayList<>(section.lines());
     }
 
-    /** Takes the lines that match as a whole. The caller converts each, names it, or knows that it is harmless. */
+    /**
+     * Returns the haproxy.cfg lines that fully match the pattern, and marks them as handled. The caller must convert
+     * each, mention it in a comment, or know that it is harmless.
+     */
     List<Line> take(Pattern form) {
         Map<Boolean, List<Line>> parts = left.stream()
                 .collect(Collectors.partitioningBy(
@@ -33,7 +36,9 @@ final class UnreadLines {
         return take(Pattern.compile(form, Pattern.DOTALL));
     }
 
-    /** Takes the lines of a setting and returns the last one, which is the one that counts. */
+    /**
+     * Marks all haproxy.cfg lines of a setting as handled, and returns the last, which is the one that HAProxy uses.
+     */
     Optional<Line> takeLast(String form) {
         return take(form).stream().reduce((first, later) -> later);
     }

@@ -41,7 +41,7 @@ public record Message(
         return new Message(node, at, List.of(), 0, 0, Optional.empty(), true);
     }
 
-    /** Returns the highest level among the items that are not over. */
+    /** Returns the notification's severity: the highest among its open problems and one-off events, or else info. */
     public Event.Level level() {
         return items.stream()
                 .filter(item -> isTrouble(item.kind()))
