@@ -11,8 +11,8 @@ import java.time.Duration;
  */
 public final class Cadence {
     private static final int STEPS = 20;
-    // Each process shifts its wake-ups by its id times this, about 0.6 s, so that processes with neighbouring ids wake
-    // up far apart.
+    // Periodic wake-ups are offset by the process id times this many nanoseconds (about 0.6 s), so that processes with
+    // neighbouring ids do not wake up together.
     private static final long PHASE_PER_PID = 618_033_989;
 
     private Cadence() {}

@@ -34,20 +34,23 @@ final class EventRateLimit {
                     event.name(), event.service(), event.backend(), singular || event.level() == Event.Level.ERROR);
         }
 
-        /** Returns how long an empty bucket takes to fill. */
+        /** Returns how long the rate limit's token bucket takes to refill from empty. */
         Duration whole() {
             return REFILL.multipliedBy(weighty ? MANY_AT_ONCE : AT_ONCE);
         }
     }
 
     /**
-     * A bucket that is not full.
+     * A token bucket of the event rate limit that is not full, because recent events have drawn on it.
      *
      * @param fullAt when it will be full again
      * @param untold the suppressed events that have not been reported yet
      */
     private record Bucket(Instant fullAt, Optional<Untold> untold) {
-        /** Corrects for a clock that stepped back: the bucket is full no later than an empty one would be. */
+        /**
+         * Returns the rate limit's bucket with its remaining refill time capped at {@code whole}, so that setting the
+         * clock back does not suppress events for longer.
+         */
         Bucket at(Instant now, Duration whole) {
             Instant latest = now.plus(whole);
             return fullAt.isAfter(latest) ? new Bucket(latest, untold) : this;
@@ -75,7 +78,7 @@ final class EventRateLimit {
     }
 
     /**
-     * The suppressed events of one bucket.
+     * The events with one name, service and backend that the rate limit has suppressed.
      *
      * @param count how many there were
      * @param since when the first was suppressed
@@ -139,7 +142,7 @@ final class EventRateLimit {
         return rest;
     }
 
-    /** How many buckets are remembered. */
+    /** Returns how many token buckets the rate limit holds in memory. */
     int size() {
         return buckets.size();
     }

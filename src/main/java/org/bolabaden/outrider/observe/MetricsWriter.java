@@ -50,7 +50,7 @@ public interface MetricsWriter {
         family(name, MetricType.GAUGE, help);
     }
 
-    /** Begins a family of values that only grow. */
+    /** Begins a metric family of counters, whose values only grow. */
     default void counter(String name, String help) {
         family(name, MetricType.COUNTER, help);
     }

@@ -23,7 +23,8 @@ public final class QuotableText {
     private static final int SHORT = 5;
 
     private static final int LONGEST = 80;
-    // Two short words may be a name with a space in it; more are a passphrase.
+    // A text of several words is quoted in messages only up to this length. Two short words may be a name, but a longer
+    // text may be a passphrase.
     private static final int LONGEST_WITH_SPACE = 12;
     private static final int LONGEST_KEY = 32;
     private static final int MOST_DIGITS = 12;

@@ -20,7 +20,7 @@ record VerdictTraces(boolean haproxy, List<VerdictTrace> unplanned, List<Verdict
         this(haproxy, List.of(), List.of());
     }
 
-    /** The result of a step: the traces that are still open, and those that it completed. */
+    /** The verdicts' OTLP traces after an update: those that are still open, and those that the update completed. */
     record Step(VerdictTraces next, List<VerdictTrace> done) {}
 
     VerdictTraces judged(VerdictTrace trace) {

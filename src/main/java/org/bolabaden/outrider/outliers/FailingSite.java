@@ -19,12 +19,13 @@ record FailingSite(boolean whole, String evidence) {
     private static final Duration REMEMBERED = Duration.ofSeconds(30);
     private static final int LATEST = 20;
     private static final int FAILURES_NEEDED = 5;
-    // Fewer unanswered requests than this may be one visitor's uploads.
+    // The fewest unanswered requests that by themselves mark a site as failing. Fewer may be one visitor's uploads.
     private static final int UNANSWERED_NEEDED = 10;
 
     /**
-     * Judges the latest requests. Requests without an answer may be long polls or uploads, so they count only if the
-     * front page fails too, or if they are three quarters of all.
+     * Decides from visitors' latest requests whether a site is failing; empty if it is not. Unanswered requests may be
+     * long polls or uploads, so they count only if Outrider's own request for the front page fails too, or if three
+     * quarters of all requests failed or got no answer.
      *
      * @param since when the results became suspicious
      */

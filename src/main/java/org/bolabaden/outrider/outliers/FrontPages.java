@@ -40,11 +40,14 @@ record FrontPages(Instant asked, Map<BackendId, String> failing, Set<BackendId> 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     // A twin counts as better only if it answers this fast, so that a page that is slow everywhere ejects no backend.
     private static final long PROMPT_NANOS = TIMEOUT.dividedBy(2).toNanos();
-    // Each twin gets three requests: a page that fails at times everywhere seldom fails thrice at one and never at
-    // another.
+    // How often Outrider requests the front page from each twin to compare them. A page that fails at random everywhere
+    // seldom fails three times at one twin and never at another.
     private static final int REQUESTS_EACH = 3;
 
-    /** Returns how the backend failed the front page, if one of the twins served it promptly. */
+    /**
+     * Returns how Outrider's requests for the front page failed at this backend. It is empty unless all of them failed
+     * while one of the twins served that page promptly.
+     */
     Optional<String> against(BackendId backend, Set<BackendId> twins) {
         return Optional.ofNullable(failing.get(backend)).filter(_ -> !Collections.disjoint(prompt, twins));
     }

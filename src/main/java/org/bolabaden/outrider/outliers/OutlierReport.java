@@ -60,7 +60,10 @@ record OutlierReport(
         return ejected;
     }
 
-    /** The events that lead from an earlier report to this one. */
+    /**
+     * Returns the events for what changed since the earlier report: backends ejected or readmitted, and sites that
+     * began or stopped failing.
+     */
     List<Event> eventsSince(OutlierReport before) {
         List<Event> events = new ArrayList<>();
         Map<BackendId, String> was = before.ejected();
@@ -93,9 +96,9 @@ record OutlierReport(
     }
 
     /**
-     * The causes for {@code status}.
+     * Returns the failing sites and the suspected or ejected backends as faults for {@code outrider status}.
      *
-     * @param watchTime the present time by the watches' monotonic clock
+     * @param watchTime the present time by the monotonic clock of outlier detection
      */
     List<Cause> causes(Instant now, Instant watchTime) {
         List<Cause> causes = new ArrayList<>();

@@ -21,7 +21,7 @@ final class RecentOutcomes {
         newestFirst.addFirst(new Sample(now, backends, outcomes));
     }
 
-    /** Forgets what is too old, and all samples that include one of those backends. */
+    /** Drops the recorded request outcomes that have expired, or that involve one of the given backends. */
     void forget(Instant now, Set<BackendId> backends) {
         newestFirst.removeIf(
                 sample -> sample.at().plus(KEPT).isBefore(now) || !Collections.disjoint(sample.backends(), backends));
@@ -32,8 +32,8 @@ final class RecentOutcomes {
     }
 
     /**
-     * Sums the backends' latest readings until they hold at least that many requests, or all readings if there are
-     * fewer.
+     * Sums the outcomes of these backends' most recent requests. It adds whole readings of the proxy's counters, newest
+     * first, until they cover {@code requests} requests or none is left.
      */
     Outcomes latest(int requests, Set<BackendId> backends) {
         Outcomes sum = Outcomes.NONE;

@@ -35,9 +35,11 @@ final class ServiceWatch {
 
     private static final int SUSPICIOUS_FAILURES = 3;
     private static final int LATEST = 10;
-    // A backend that has died fails requests too. Its check takes it out within this time.
+    // How long to wait before ejecting a backend for failed requests. If it has simply died, its health check takes it
+    // out within this time.
     private static final Duration GRACE = Duration.ofSeconds(2);
-    // The counters are read with a delay, so the first readings after a backend's return may still tell of its outage.
+    // A backend's request outcomes are ignored for this long after it is up again. The proxy's counters are read with a
+    // delay, and may still show its outage.
     private static final Duration SETTLING = Duration.ofSeconds(3);
     private static final Duration BETWEEN_FRONT_PAGES = Duration.ofSeconds(5);
     private static final Duration BETWEEN_VAIN_TRIALS = Duration.ofMinutes(1);
@@ -64,7 +66,10 @@ final class ServiceWatch {
         pages = answers;
     }
 
-    /** Updates the suspicions from the outcomes and front pages recorded so far. */
+    /**
+     * Decides which backends are suspected or ejected, and whether the whole site fails. The evidence is the outcomes
+     * of visitors' requests, and of Outrider's own requests for the front page.
+     */
     void judge(Twins twins, Instant now) {
         forgetWhatChecksExplain(twins, now);
         Set<BackendId> serving = serving(twins);
@@ -207,7 +212,10 @@ final class ServiceWatch {
         return wantsFrontPages;
     }
 
-    /** Returns true while a suspicion is new, when every second of delay costs visitors' requests. */
+    /**
+     * Returns true if the service's requests have only just begun to fail. The proxies' counters are then read more
+     * often, since every second of delay costs visitors' requests.
+     */
     boolean isInAHurry(Instant now) {
         return suspiciousSince.filter(since -> now.isBefore(since.plus(HURRY))).isPresent();
     }
@@ -216,7 +224,7 @@ final class ServiceWatch {
         return now.isBefore(apartUntil);
     }
 
-    /** Returns true if the watch holds no state, and so can be dropped. */
+    /** Returns true if outlier detection remembers nothing about this service, so that this object can be dropped. */
     boolean isIdle(Instant now) {
         return recent.isEmpty() && suspicions.isEmpty() && lastDown.isEmpty() && !isCountedApart(now);
     }

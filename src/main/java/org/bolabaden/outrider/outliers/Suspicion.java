@@ -19,9 +19,9 @@ sealed interface Suspicion {
     record Trial(Instant suspected, Instant since, int ejections, String evidence) implements Suspicion {
         private static final int FAILURES_NEEDED = 4;
         private static final int REQUESTS_NEEDED = 10;
-        // The suspect must fail this many times as often as its twins. In a trial it gets a twelfth of a visitor's
-        // requests; if a quarter of those requests are bad in themselves, the twins still fail at more than an eighth
-        // of its rate.
+        // To be ejected, a suspected backend must fail at this many times its twins' rate. While they are compared it
+        // gets a twelfth of the requests. So if a quarter of all requests would fail anywhere, the twins fail at more
+        // than an eighth of its rate, and it is not blamed.
         private static final int TIMES_WORSE = 8;
 
         /**
@@ -35,7 +35,10 @@ sealed interface Suspicion {
                     && suspect.badShare() >= TIMES_WORSE * twins.badShare();
         }
 
-        /** Returns true if the errors have followed the requests to the twins. */
+        /**
+         * Returns true if the twins fail too, now that they get the suspected backend's requests. The fault then lies
+         * in the requests, and not in that backend.
+         */
         static boolean blamesTheRequests(Outcomes twins) {
             return twins.bad() >= FAILURES_NEEDED && TIMES_WORSE * twins.badShare() > 1;
         }
@@ -56,8 +59,8 @@ sealed interface Suspicion {
         private static final int MOST_DOUBLINGS = 5;
 
         /**
-         * Returns when the backend is tried again. A trial costs visitors some requests, so each failed one doubles the
-         * time.
+         * Returns when the ejected backend is tried again. Trying it with visitors' requests makes some of them fail,
+         * so the wait doubles with each such ejection, up to a limit, unless its twins fail too.
          */
         Instant end(boolean twinsFailToo) {
             int doublings = byFrontPage || twinsFailToo ? 0 : Math.min(ejections - 1, MOST_DOUBLINGS);

@@ -21,9 +21,11 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  * out stays a member of its pool for one more reading. Otherwise its last failures would be blamed on its healthy twin.
  */
 final class TraefikOutcomes {
-    // A rewrite of the file waits up to 2 s, Traefik takes up to 2 s for it, and a reading is up to 1 s old.
+    // How long Traefik's counters may still include a backend that the plan has taken out: up to 2 s until its file is
+    // rewritten, 2 s until Traefik loads it, and 1 s until the counters are read.
     private static final Duration LAG = Duration.ofSeconds(5);
-    // Counters that have not moved for this long, in several readings, have no failures of a backend that is out.
+    // While Traefik's counters do not change, a backend that was taken out counts as part of its pool for this long.
+    // After that, no late failures of it are expected.
     private static final Duration LONGEST = Duration.ofSeconds(30);
 
     private final CounterGrowth<String> growth = new CounterGrowth<>();

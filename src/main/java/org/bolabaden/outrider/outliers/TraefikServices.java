@@ -32,7 +32,8 @@ final class TraefikServices {
     private @Nullable Map<String, List<BackendId>> containers;
 
     /**
-     * Creates the mapping. Traefik's configuration supplies the services of this node's own containers.
+     * Creates the mapping from Traefik's service names to backends. The names for this node's own containers come from
+     * Traefik's configuration.
      *
      * @param takenOut backends that the plan no longer has ready, and that may still have had requests
      */
@@ -43,7 +44,10 @@ final class TraefikServices {
         this.traefik = traefik;
     }
 
-    /** Returns one set of backends for each service of the plan whose requests are counted under that name. */
+    /**
+     * Returns the backends whose requests Traefik counts under this service name, as one set for each service of the
+     * plan.
+     */
     Stream<Set<BackendId>> behind(String name) {
         return Stream.concat(
                 rendered(name).stream(),

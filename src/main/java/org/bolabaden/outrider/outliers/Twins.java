@@ -59,9 +59,9 @@ record Twins(Service service, List<Backend> up, Set<BackendId> doubted) {
     }
 
     /**
-     * Returns true if weights decide whether this backend or one of those twins gets a request. They do not between a
-     * local backend and the peers that stand by for it, nor for a container that has its own router in this node's
-     * Traefik.
+     * Returns true if requests are split by weight between this backend and those twins, so that a lower weight moves
+     * requests to them. That is not so between a local backend and its standbys on other nodes, nor for a container
+     * that has its own router in this node's Traefik.
      */
     boolean sharesRequests(Backend backend, Set<BackendId> twins) {
         List<Backend> others =

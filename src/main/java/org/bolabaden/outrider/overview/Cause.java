@@ -65,7 +65,7 @@ public record Cause(
         return kind + " " + subject;
     }
 
-    /** Returns the cause with an earlier start. */
+    /** Returns a copy of this fault or outage that began at the given earlier time. */
     public Cause began(Instant earlier) {
         return new Cause(kind, subject, condition, title, effect, why, next, earlier, about, down);
     }

@@ -58,7 +58,7 @@ public record Facts(
             boolean planned,
             Optional<MissingLink> link) {
 
-        /** Creates the facts of a node whose link is not known to be missing. */
+        /** Creates the overview's facts about a node, with no known break in the network path to it. */
         public OfNode(
                 String name,
                 Contact contact,

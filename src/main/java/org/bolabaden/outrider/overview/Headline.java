@@ -21,7 +21,7 @@ record Headline(Condition condition, String text) {
         if (!down.isEmpty()) {
             return new Headline(Condition.DOWN, are(words, down) + " down" + because(causes, down));
         }
-        // A cause whose condition is well is only a note, and never makes the headline.
+        // Entries with the condition WELL are only notes, so they are skipped when the headline is chosen.
         Optional<Cause> worst = causes.stream()
                 .filter(cause -> cause.condition() != Condition.WELL)
                 .findFirst();

@@ -101,8 +101,8 @@ final class NodeCauses {
     }
 
     /**
-     * Judges a living node whose link is missing. The link explains its backends that do not answer at all; other
-     * failed backends are causes of their own.
+     * Returns the condition of a node that other nodes reach but this one does not. Its backends that give no answer at
+     * all are blamed on that broken link; its other failed backends are reported separately.
      */
     private Condition judgeWithoutLink(OfNode node, Facts.MissingLink link, List<OfBackend> own) {
         boolean cut = own.stream().anyMatch(backend -> backend.isDown() && backend.silent());

@@ -37,7 +37,10 @@ public final class CheckSharingStage implements CheckPacing {
     private volatile CheckAssignment assignment = CheckAssignment.ALL;
     private volatile Peers fleet = Peers.NONE;
 
-    /** Creates a stage in which this node checks every backend until the first assignment. */
+    /**
+     * Creates the stage that shares out health checks among the nodes. Until it first does so, this node checks every
+     * backend.
+     */
     public CheckSharingStage(Vertx vertx, HealthTracker health, ProbeEngine engine, Supplier<Configuration> running) {
         this.vertx = vertx;
         this.health = health;
@@ -51,7 +54,8 @@ public final class CheckSharingStage implements CheckPacing {
     }
 
     /**
-     * Assigns the observers anew.
+     * Recomputes which nodes check each backend at its normal interval. Without a working peers' store (Redis or etcd),
+     * this node checks them all.
      *
      * @param trusted true if the store was read and written just now
      */

@@ -56,7 +56,7 @@ public final class EtcdPeerStore extends PeerStoreClient {
         watches++;
         lease = null;
         published = null;
-        // The next round tries the next etcd member, if there are several.
+        // Connect to the next etcd endpoint next time, if there are several.
         member++;
     }
 
@@ -77,7 +77,7 @@ public final class EtcdPeerStore extends PeerStoreClient {
     private Future<Void> publishOwn(URI at) {
         OwnStoredState report = word();
         if (report == null) {
-            // Even with nothing to publish, the round sends a request, or it would not notice that etcd is down.
+            // With no report to publish, read a key anyway, to notice when etcd is down.
             return etcd.get(at, settings.prefix() + "nodes/" + self).mapEmpty();
         }
         return lease(at).compose(alive -> {

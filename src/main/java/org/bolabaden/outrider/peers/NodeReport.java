@@ -63,7 +63,10 @@ public record NodeReport(
         sees = Map.copyOf(sees);
     }
 
-    /** A report without offers, containers, dead proxies, certificates and edition. */
+    /**
+     * Creates a node's report without offered routes, containers, dead proxies, certificates or a registry for the
+     * peers.
+     */
     public NodeReport(
             NodeName node,
             String software,
@@ -117,7 +120,7 @@ public record NodeReport(
         return NodeReportCopy.of(this, copy -> copy.certificates = held);
     }
 
-    /** Returns a copy with this edition of the registry. */
+    /** Returns a copy of the report that offers this version of the registry to the peers. */
     public NodeReport publishing(Optional<Edition> offered) {
         return NodeReportCopy.of(this, copy -> copy.edition = offered);
     }
@@ -171,8 +174,9 @@ public record NodeReport(
     }
 
     /**
-     * Returns the copy for the peers' store, which changes seldom. It has only the backends that this node observes, and rounded
-     * numbers of sessions. It omits which peers are reached, since the store shows that itself.
+     * Returns this report reduced for the peers' store (Redis or etcd), so that it changes seldom. It has only the
+     * backends that this node is assigned to check, and rounded numbers of sessions. It omits which peers are reached,
+     * since the store shows that itself.
      */
     public NodeReport forMany(CheckAssignment duties) {
         Map<BackendId, Verdict.Status> observed = new HashMap<>(notUp);

@@ -95,8 +95,8 @@ public record Peer(
     }
 
     /**
-     * Returns this peer after another one has passed its report on. That counts only while this node's own requests
-     * fail.
+     * Returns this peer marked as up, because the node {@code by} has relayed its report. It is unchanged if this
+     * node's last direct request to it succeeded, or got a wrong answer.
      */
     Peer relayed(NodeName by, Optional<NodeReport> news, Instant now) {
         Peer heard = new Peer(

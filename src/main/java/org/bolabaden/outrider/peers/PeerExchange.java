@@ -99,7 +99,7 @@ public final class PeerExchange implements AutoCloseable {
         relayed.close();
     }
 
-    /** The pollings of peers that share one HTTP client. */
+    /** A group of loops that poll peers for their reports, and the HTTP client that they share. */
     private final class Lines {
         private final Map<PeerLine, PeerPolling> open = new HashMap<>();
         private @Nullable PeerClient client;

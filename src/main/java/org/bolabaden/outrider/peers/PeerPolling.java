@@ -50,8 +50,9 @@ final class PeerPolling implements AutoCloseable {
     private final PeerToken token;
     private final BooleanSupplier waiting;
     private volatile Handshake handshake = Handshake.NEW;
-    // The peer's address is trusted with the plain token only if it has sent that token after this time: when the last
-    // connection ended, or the peer last answered without it. Another program may have taken the address since.
+    // The plain token is sent to the peer's address only if that address has sent it to us after this time, since
+    // another program may have taken the address. It is when the last connection ended, or the peer last answered
+    // without being sent the token.
     private volatile Optional<Long> callsCountSince = Optional.empty();
     // The ETag of the last answer, which the peer need not send again.
     private volatile Optional<String> tag = Optional.empty();
@@ -136,7 +137,10 @@ final class PeerPolling implements AutoCloseable {
         }
     }
 
-    /** Runs on a worker. The token for a request that follows at once is read here, which saves a second trip to a worker. */
+    /**
+     * Prepares the next request to the peer, on a worker thread. If it follows without a pause, the token file is read
+     * now, which saves a second switch to a worker.
+     */
     private Next next(Duration pause) {
         try {
             Optional<Path> file = settings.tokenFile().filter(_ -> pause.isZero() && !closed);

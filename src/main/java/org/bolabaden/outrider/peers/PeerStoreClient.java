@@ -47,14 +47,14 @@ public abstract class PeerStoreClient implements AutoCloseable {
         void heard(Map<NodeName, StoredPeerState> states);
 
         /**
-         * Takes the outcome of a round, at least once an interval.
+         * Called with the outcome of an attempt to read and write the peers' store, at least once an interval.
          *
          * @param fault why the store could not be read and written; empty if it could
          */
         void reached(Optional<String> fault);
     }
 
-    /** Creates a client whose first round begins with the first call of {@link #now}. */
+    /** Creates a client that does not contact the peers' store before the first call of {@link #now}. */
     PeerStoreClient(Vertx vertx, Duration interval, Listener listener) {
         this.loop = ((VertxInternal) vertx).createEventLoopContext();
         this.interval = interval;
@@ -64,7 +64,9 @@ public abstract class PeerStoreClient implements AutoCloseable {
     /** Follows the reports of exactly these peers from now on. Any thread may call this. */
     public abstract void follow(Set<NodeName> peers);
 
-    /** Runs one round of requests. The future succeeds when the store was read and written. */
+    /**
+     * Publishes this node's report in the store and reads those of the peers, once. The future succeeds if both worked.
+     */
     abstract Future<Void> round();
 
     /** Closes the connections to the store. It is called after a failed round and at the end. */
@@ -117,8 +119,8 @@ public abstract class PeerStoreClient implements AutoCloseable {
     }
 
     /**
-     * Returns the deadline of a round. A store that already counts as lost gets the time that TLS and a login take on a
-     * slow link or machine, or it would never come back.
+     * Returns the time limit for reading and writing the peers' store once. It is longer while the store counts as
+     * unreachable, or reconnecting with TLS and a login might never finish on a slow link or machine.
      */
     final Duration deadline() {
         return failures < PeerStoreSync.FALL ? DEADLINE : DEADLINE.multipliedBy(LOST_DEADLINE_FACTOR);

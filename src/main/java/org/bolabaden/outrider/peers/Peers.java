@@ -128,7 +128,10 @@ public final class Peers implements DrainSource {
         return changed(node, member -> member.relayed(by, news, now));
     }
 
-    /** Drops each relay that no longer reaches its peer, so that it does not keep that peer up. */
+    /**
+     * Stops relying on a third node for a peer's reports once that node no longer reaches the peer, which would
+     * otherwise go on counting as up.
+     */
     Peers withoutLostRelays(Instant now) {
         Peers next = this;
         for (Peer member : members.values()) {

@@ -25,7 +25,7 @@ record QuestionPace(Duration interval, boolean waiting) {
     }
 
     /**
-     * Returns how long a peer may hold its answer.
+     * Returns how long a peer may delay its answer while it waits for news (long polling).
      *
      * @param known true if its last answer is known; without that the peer has nothing to compare with
      */

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * stored a new report.
  */
 public final class RedisPeerStore extends PeerStoreClient {
-    // A report lives longer than its node's tag, so that a peer that has just read the tag still finds the report.
+    // After how many intervals a stored report expires. It outlives the key with its hash, so that a peer that has just
+    // read the hash still finds the report.
     private static final int REPORT_LIVES = 30;
     // Only a few reports are fetched at once, because that of a node with thousands of backends takes a megabyte.
     private static final int AT_ONCE = 4;
@@ -110,8 +111,8 @@ public final class RedisPeerStore extends PeerStoreClient {
 
     private void hungUp(int attempt) {
         if (attempt == attempts) {
-            // Only a connection that lasted is renewed at once. A server that hangs up immediately would otherwise be
-            // dialled without a pause.
+            // Reconnect to Redis at once only if the connection lasted an interval. A server that hangs up immediately
+            // would otherwise be dialled without a pause.
             boolean steady = lines != null && System.nanoTime() - lines.at() >= interval.toNanos();
             hangUp();
             if (steady) {
@@ -221,9 +222,12 @@ public final class RedisPeerStore extends PeerStoreClient {
                 });
     }
 
-    /** Reads the tags of the peers that announced a change, or of all peers when that is due. */
+    /**
+     * Reads the hashes of the peers' reports from Redis, and fetches the reports that changed. It covers the peers that
+     * announced a change, and periodically all peers.
+     */
     private Future<Void> readPeers(Lines at) {
-        // Reading all tags costs more in a larger fleet, so it is done less often there.
+        // Reading the hashes of all peers' reports costs more in a larger fleet, so it is done less often there.
         long now = System.nanoTime();
         long pause = interval.toNanos() * (1 + peers.size() / NODES_PER_LOOK) - interval.toNanos() / 2;
         boolean due = looked == null || now - looked >= pause;

@@ -26,9 +26,11 @@ public record ViewDifferences(Map<Topic, Since> open) {
     /** The state in which all nodes agree. */
     public static final ViewDifferences NONE = new ViewDifferences(Map.of());
 
-    // Two nodes that check a backend every two seconds reach their verdicts within a few seconds of each other.
+    // Two nodes must disagree about a backend for this long before that is reported. With a check every two seconds,
+    // their verdicts normally come a few seconds apart.
     private static final Duration VERDICTS_LAST = Duration.ofSeconds(10);
-    // A new registry reaches all nodes within one interval of its distribution.
+    // Two nodes must serve different registries for this long before that is reported, since a new registry needs one
+    // interval of its distribution to reach all nodes.
     private static final Duration REGISTRIES_LAST = Duration.ofSeconds(90);
     private static final int MOST_NAMED = 5;
 
@@ -59,7 +61,7 @@ public record ViewDifferences(Map<Topic, Since> open) {
     public record Registries(NodeName peer) implements Topic {}
 
     /**
-     * The age and description of a difference.
+     * The age and description of a disagreement between this node and a peer.
      *
      * @param at when it began
      * @param told true if it was reported
@@ -67,7 +69,7 @@ public record ViewDifferences(Map<Topic, Since> open) {
      */
     public record Since(Instant at, boolean told, String words) {}
 
-    /** The differences after a comparison, and the events to emit. */
+    /** The result of comparing this node's report with its peers': the open disagreements, and the events to emit. */
     public record Step(ViewDifferences next, List<Event> events) {}
 
     /**

@@ -45,7 +45,8 @@ final class ActiveMaintenance {
     static Optional<Open> draining(Registry registry, Backend backend, List<MaintenanceWindow> ofService, Instant now) {
         List<MaintenanceWindow> ofNode = ofNode(registry, backend);
         if (ofService.isEmpty() && ofNode.isEmpty()) {
-            // This shortcut is nearly always taken, and matters because each plan asks about every backend.
+            // Nearly all backends have no maintenance window. Returning early matters, since each plan asks about every
+            // backend.
             return Optional.empty();
         }
         return open(

@@ -37,14 +37,17 @@ public record DeferredEvents(Map<BackendId, Optional<Instant>> owed) {
      */
     public record Settled(DeferredEvents left, List<Backend> due, Optional<Instant> again) {}
 
-    /** Returns a copy in which this backend's event is deferred too. */
+    /** Returns a copy that also defers this backend's {@code backend_down} event until its muting ends. */
     public DeferredEvents defer(BackendId backend) {
         Map<BackendId, Optional<Instant>> more = new HashMap<>(owed);
         more.put(backend, Optional.empty());
         return new DeferredEvents(more);
     }
 
-    /** Returns a copy without this backend, whose present state has been reported. */
+    /**
+     * Returns a copy without this backend's deferred {@code backend_down} event, because its present state has been
+     * reported.
+     */
     public DeferredEvents clear(BackendId backend) {
         if (!owed.containsKey(backend)) {
             return this;

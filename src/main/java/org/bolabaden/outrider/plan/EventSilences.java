@@ -24,7 +24,9 @@ import org.bolabaden.outrider.registry.ServiceName;
  * @param now the time to judge by
  */
 public record EventSilences(Registry registry, Drains drains, Predicate<BackendId> up, Instant now) {
-    /** Returns only the silences that an operator planned: drains and maintenance windows. */
+    /**
+     * Returns rules that mute events only for drains and maintenance windows, and not for a dependency that is down.
+     */
     public static EventSilences planned(Registry registry, Drains drains, Instant now) {
         return new EventSilences(registry, drains, any -> true, now);
     }
@@ -45,7 +47,8 @@ public record EventSilences(Registry registry, Drains drains, Predicate<BackendI
     }
 
     /**
-     * Returns why this backend's events are muted by its node's window or a drain, leaving its service's reasons aside.
+     * Returns the drain, or the node's maintenance window, that mutes this backend's events. The service's own windows
+     * and dependencies are not considered.
      */
     Optional<String> own(Service service, Backend backend) {
         return maintenance(ActiveMaintenance.ofNode(registry, backend))

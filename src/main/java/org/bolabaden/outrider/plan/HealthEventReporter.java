@@ -85,7 +85,10 @@ public final class HealthEventReporter implements Stage {
                 .reason("still down since " + verdict.since() + ", no longer muted: " + verdict.reason());
     }
 
-    /** Reports which services came into panic or out of it. */
+    /**
+     * Emits an event for each service that entered or left panic mode, in which so few backends are up that those that
+     * are down get requests too.
+     */
     public void planned(Plan before, Plan after) {
         after.services().forEach((name, service) -> {
             ServicePlan was = before.services().get(name);

@@ -12,7 +12,7 @@ public final class LatestPlan {
     private final AtomicLong numbers = new AtomicLong();
     private volatile @Nullable PlanUpdate latest;
 
-    /** Draws the next plan's number. Call it before reading the plan's inputs. */
+    /** Returns a new sequence number for the next plan. Call it before reading the plan's inputs. */
     public long begin() {
         return numbers.incrementAndGet();
     }

@@ -21,7 +21,10 @@ import org.bolabaden.outrider.registry.Weight;
 final class OneAtATime {
     private OneAtATime() {}
 
-    /** Applies the one-at-a-time rule to servers that were planned as for any other service. */
+    /**
+     * Changes the servers' plans so that the first one that can serve gets all requests, if the service's labels say
+     * {@code one-at-a-time}.
+     */
     static List<ServerPlan> of(Service service, List<ServerPlan> servers) {
         if (service.route()
                 .filter(route -> route.copies() == Copies.ONE_AT_A_TIME && servers.size() > 1)

@@ -68,8 +68,8 @@ public record Outliers(Map<BackendId, String> ejected, Map<BackendId, String> on
     }
 
     /**
-     * Gives the backends on trial their small weight. All weights are scaled so that the heaviest trusted server has
-     * 100, since the user's weights may be too small to divide.
+     * Gives a small weight to the backends that are suspected of failing visitors' requests. All weights are scaled so
+     * that the heaviest unsuspected server has 100, since the user's weights may be too small to divide.
      */
     private ServicePlan weighed(ServicePlan service) {
         int heaviest = service.servers().stream()

@@ -16,7 +16,7 @@ import org.bolabaden.outrider.registry.Percent;
  */
 record PanicThreshold(Percent threshold) {
     /**
-     * Returns the reason for a panic, or empty if these verdicts are believed.
+     * Returns the reason for panic mode, in which backends that are down serve too; empty if enough backends are up.
      *
      * @param backends the status of each backend that should be serving
      * @param before whether the last plan was in panic

@@ -40,7 +40,8 @@ public record PlanMetrics(
     private record OneBackend(
             LabelSet labels, ServerPlan server, Proxies.Served served, Optional<BackendHealth> known) {
         boolean up() {
-            // An absent backend that serves is a primary which answers for its read pool, and counts as up.
+            // A primary counts as absent among its read replicas. It is exported as up while it serves reads in their
+            // place.
             return (is(Verdict.Status.UP) || (is(Verdict.Status.ABSENT) && server.serving()))
                     && served.out(server).isEmpty();
         }

@@ -14,7 +14,10 @@ import org.bolabaden.outrider.registry.Configuration;
  */
 public record PlanUpdate(
         Plan plan, Configuration running, boolean undecided, boolean byTime, Instant lookedAt, long causedAt) {
-    /** Returns true if this update asks for exactly the same as the other. */
+    /**
+     * Returns true if both updates have the same service plans and configuration, and agree on whether a first check is
+     * pending.
+     */
     public boolean sameAs(PlanUpdate other) {
         return plan.services().equals(other.plan.services())
                 && running.equals(other.running)

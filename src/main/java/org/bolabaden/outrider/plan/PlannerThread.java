@@ -124,8 +124,8 @@ public final class PlannerThread implements AutoCloseable {
     }
 
     /**
-     * Returns the time until the next plan by the present clock. A clock that is set forward, or a machine that slept,
-     * makes a plan late by one turn at most.
+     * Returns how long the planner sleeps before the next plan is due. The sleep is at most 30 s, which bounds the
+     * delay if the clock is set forward or the machine is suspended.
      */
     private Duration untilDue() {
         Duration left = due.map(Due::left).orElse(LONGEST_TURN);

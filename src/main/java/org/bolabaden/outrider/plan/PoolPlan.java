@@ -64,7 +64,7 @@ final class PoolPlan {
                         .over(expected(), input.before().panic().contains(service.name())));
     }
 
-    /** Returns why the service is in panic; empty if its verdicts are believed. */
+    /** Returns why the service is in panic mode, in which backends that are down serve too; empty if it is not. */
     Optional<String> panic() {
         return panic;
     }
@@ -160,8 +160,8 @@ final class PoolPlan {
     }
 
     /**
-     * Returns true if the backend's own node should send visitors to others too. A check that never got through to the
-     * node's Traefik proves nothing about the application behind it.
+     * Returns true if the backend is drained or certainly unhealthy, so that even its own node should send visitors
+     * elsewhere. A check that never got through to that node's Traefik proves nothing about the application behind it.
      */
     private boolean isPassedOver(Backend backend) {
         int answer = input.held(backend).map(BackendSnapshot::answer).orElse(0);
@@ -218,7 +218,10 @@ final class PoolPlan {
                 && !(backend.local() && !localServes && peerServes);
     }
 
-    /** Returns the verdicts that count for a panic. Backends that are absent or out on purpose are no evidence. */
+    /**
+     * Returns the statuses that decide whether too few backends are up (the panic threshold). Backends that are absent
+     * or out on purpose are not counted.
+     */
     private List<Status> expected() {
         return service.backends().stream()
                 .filter(backend -> !drainedBackends.isAway(backend) && !isAbsent(backend))
@@ -240,7 +243,10 @@ final class PoolPlan {
         return status(backend) == Status.HELD && !backend.local() && localServes && !peerServes;
     }
 
-    /** Returns the status that counts for a panic. A held backend answers, so it counts as up. */
+    /**
+     * Returns the backend's status for deciding whether too few are up (the panic threshold). A held backend answers,
+     * so it counts as up.
+     */
     private Status trusted(Backend backend) {
         Status status = status(backend);
         return status == Status.HELD ? Status.UP : status;

@@ -26,7 +26,9 @@ import org.bolabaden.outrider.sentinel.Primary;
  * reason.
  */
 record PrimaryPlan(Service service, PlanInput circumstances) {
-    /** Returns the plan of each backend. Once a primary is offered or withheld, at most one backend is ready. */
+    /**
+     * Returns the plan of each backend. At most one is ready, except at the start, while the primary is still unknown.
+     */
     List<ServerPlan> servers() {
         Primary primary = circumstances.primary(service.name());
         return service.backends().stream()

@@ -10,7 +10,7 @@ import org.bolabaden.outrider.registry.BackendId;
  */
 @FunctionalInterface
 public interface Proxies {
-    /** The view when no proxy reports its state, in which the plan is assumed to be in force. */
+    /** Stands in when no proxy reports its servers' states: every server is assumed to be as planned. */
     Proxies SILENT = service -> Served.AS_PLANNED;
 
     /** Returns the present state of the service's servers in the proxy. */

@@ -13,8 +13,8 @@ import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * Lets the offered primary answer reads while no replica can, although the pool's checks say that it is no replica. The
- * primary must be serving. Pure.
+ * Sends reads to a service's primary while no replica can serve them, although it fails the replicas' check of its
+ * role. The primary must be serving in its own service. Pure.
  *
  * @param primary the service whose replicas form the pool
  */

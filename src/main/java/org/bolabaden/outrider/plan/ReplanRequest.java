@@ -20,7 +20,7 @@ public record ReplanRequest(long at, boolean time) {
         return earlier == null ? this : new ReplanRequest(earlier.at, earlier.time && time);
     }
 
-    /** Returns a request for a time that the last plan named as due. */
+    /** Returns a request for a new plan because the time that the last plan set for it has come. */
     public static ReplanRequest ofTime() {
         return new ReplanRequest(System.nanoTime(), true);
     }

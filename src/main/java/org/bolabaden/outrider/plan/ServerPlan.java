@@ -79,7 +79,7 @@ public record ServerPlan(
         MAINT
     }
 
-    /** Which part of the pool a server is in. */
+    /** Whether a server is an active member of its pool, or a backup. */
     public enum Role implements Worded {
         /** The server serves whenever it is ready. */
         ACTIVE,

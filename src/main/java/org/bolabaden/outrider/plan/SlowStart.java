@@ -30,7 +30,10 @@ record SlowStart(Duration time) {
                 : Optional.of(recovered.plusNanos((time.toNanos() * (step + 1) + STEPS - 1) / STEPS));
     }
 
-    /** Returns the step of the ramp. A recovery in the future means that the clock was set back, and ends the ramp. */
+    /**
+     * Returns which step of slow start a recovered backend has reached. A recovery in the future means that the clock
+     * was set back, and gives the last step: full weight.
+     */
     private long step(Instant recovered, Instant now) {
         Duration up = Duration.between(recovered, now);
         return up.isNegative() || up.compareTo(time) >= 0 ? STEPS : up.toNanos() * STEPS / time.toNanos();

@@ -117,7 +117,10 @@ final class CheckScheduler {
         limits.look(now);
     }
 
-    /** Returns true if the listener knows the outcome without the check. */
+    /**
+     * Skips a due check that Outrider chose itself, if the listener already knows its outcome. Returns true if it was
+     * skipped.
+     */
     private boolean skipped(ScheduledCheck target, long now) {
         if (!target.plan.isPatient()) {
             return false;

@@ -21,7 +21,9 @@ final class CombinedCheck extends TimedTask {
     /** The longest line in which the combined result describes its members' results. */
     private static final int LONGEST_LINE = 240;
 
-    /** Decides when enough members have ended, and whose result stands for all. */
+    /**
+     * How the results of several parallel checks of one backend are combined into one, and when that result is final.
+     */
     private enum Rule {
         /** One working address is enough to pass, but the check waits for the result of every address. */
         EACH_ADDRESS,

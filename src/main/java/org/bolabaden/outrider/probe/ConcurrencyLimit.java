@@ -36,7 +36,7 @@ final class ConcurrencyLimit {
         return taken;
     }
 
-    /** Returns true if a check waits because no place is free for it. */
+    /** Returns true if a check is waiting because the limit on concurrent checks is reached. */
     boolean isCrowded() {
         return first() == null && !(answering.isEmpty() && silent.isEmpty());
     }
@@ -60,7 +60,7 @@ final class ConcurrencyLimit {
         return target.amongSilent ? silent : answering;
     }
 
-    /** The check that has waited longest among those for which a place is free. */
+    /** Returns the longest-waiting check that the limit on concurrent checks allows to start; null if there is none. */
     private @Nullable ScheduledCheck first() {
         if (taken >= places) {
             return null;
@@ -70,7 +70,7 @@ final class ConcurrencyLimit {
         return slow == null || (quick != null && quick.arrival < slow.arrival) ? quick : slow;
     }
 
-    /** Gives a free place to the next waiting check and returns it; null if none waits or none may start. */
+    /** Dequeues the next waiting check and counts it as running; null if none waits or none may start. */
     @Nullable
     ScheduledCheck next(long now) {
         paused = paused && pausedUntil - now > 0;
@@ -83,7 +83,7 @@ final class ConcurrencyLimit {
         return target;
     }
 
-    /** Frees the place that the check held. */
+    /** Stops counting the check against the limit on concurrent checks. */
     void release(ScheduledCheck target) {
         taken--;
         takenBySilent -= target.amongSilent ? 1 : 0;
@@ -96,7 +96,7 @@ final class ConcurrencyLimit {
         pausedUntil = now + PAUSE;
     }
 
-    /** How long no check can be let in, in nanoseconds; at most {@code longest}. */
+    /** Returns the nanoseconds until a waiting check may start; at most {@code longest}. */
     long idle(long now, long longest) {
         if (first() == null) {
             return longest;

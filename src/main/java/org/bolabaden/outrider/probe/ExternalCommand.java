@@ -32,7 +32,8 @@ record ExternalCommand(List<String> words, Map<String, String> told, int port) {
     private static final int LONGEST_LINE = 200;
     private static final String STANDARD_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    // This limit only matters if the probe loop has died; the loop ends a command at its timeout, at most a minute.
+    // A fallback time limit for a check's command, in case the probe loop has died. Normally the loop ends the command
+    // at the check's timeout, at most a minute.
     private static final Duration LAST_RESORT = Duration.ofMinutes(5);
 
     private static final Pattern ERRNO = Pattern.compile("error[=:] ?([0-9]+)");

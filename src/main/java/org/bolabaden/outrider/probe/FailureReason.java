@@ -7,7 +7,7 @@ package org.bolabaden.outrider.probe;
  * @param detail the open part ({@code 503} of {@code status:503}); empty: none
  */
 public record FailureReason(Kind kind, String detail) {
-    /** A member of a read pool is the primary now, which is no fault. */
+    /** A backend that was checked as a read replica is the primary now. It counts as absent, not as faulty. */
     public static final FailureReason PRIMARY_IN_READ_POOL = new FailureReason(Kind.ABSENT, "is_primary");
 
     public FailureReason(Kind kind) {
@@ -70,8 +70,8 @@ public record FailureReason(Kind kind, String detail) {
     }
 
     /**
-     * Returns true if this node's own rule failed the check: the name resolves to an address that the registry may not
-     * use.
+     * Returns true if the check failed because the host name resolves to loopback, which this node's settings forbid
+     * the registry to use.
      */
     public boolean isForbidden() {
         return kind.equals(Kind.DNS) && detail.equals(Resolver.LOOPBACK);

@@ -78,8 +78,8 @@ final class GrpcProber implements Http2Prober.Answer {
     @Override
     public NextStep data(ByteBuffer data, boolean last) {
         if (status < 200 || last || data.remaining() > message.remaining()) {
-            // Data is malformed before the headers, beyond the limit, or at the end, where trailers must give the
-            // status.
+            // A DATA frame is a protocol error if it precedes the headers, exceeds the size limit, or ends the stream:
+            // gRPC must end with trailers that give the status.
             return new NextStep.Failed(Kind.PROTOCOL);
         }
         message.put(data);

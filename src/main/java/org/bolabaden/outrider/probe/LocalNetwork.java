@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param gateways its default gateways
  */
 public record LocalNetwork(Set<InetAddress> addresses, List<InetAddress> gateways) {
-    /** The value before the network has been read. */
+    /** The placeholder until this machine's addresses and gateways have been read. */
     public static final LocalNetwork UNKNOWN = new LocalNetwork(Set.of(), List.of());
 
     private static final Path IPV4 = Path.of("/proc/net/route");

@@ -22,7 +22,10 @@ final class PreparedCheck {
     final Backend backend;
     final long intervalNanos;
     final long timeoutNanos;
-    /** The {@link Check.Schedule#patience} in nanoseconds; negative if the check has none. */
+    /**
+     * How many nanoseconds the response may take after the request, in a check that Outrider chose itself
+     * ({@link Check.Schedule#patience}); negative for other checks.
+     */
     final long patienceNanos;
     /** The address to connect to if it is an IP address; empty if a host name must be resolved. */
     final Optional<InetSocketAddress> literal;

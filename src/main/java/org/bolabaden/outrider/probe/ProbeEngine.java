@@ -125,7 +125,10 @@ public final class ProbeEngine implements Stage {
         loop.post(() -> loop.roster().within(all, time.toNanos(), loop.now()));
     }
 
-    /** Works like {@link #within}, and each check is made even if the listener believes that it knows the outcome. */
+    /**
+     * Checks each backend within the given time, like {@link #within}, and tells the listener not to skip the check as
+     * one whose outcome it knows.
+     */
     public void doubt(Collection<BackendId> backends, Duration time) {
         List<BackendId> all = List.copyOf(backends);
         loop.post(() -> all.forEach(loop.roster()::doubt));

@@ -36,7 +36,8 @@ final class ProbeLoop implements Runnable {
      */
     final ByteBuffer scratch = ByteBuffer.allocateDirect(TlsConnection.LARGEST_READ);
 
-    // The senders bound this queue: schedules come one at a time, and each check has one lookup or handshake pending.
+    // Work that other threads hand to the probe loop. The queue needs no limit: schedules come one at a time, and each
+    // check has at most one lookup or handshake pending.
     private final Queue<Runnable> inbox = new ConcurrentLinkedQueue<>();
     private final Executor workers;
     private final Resolver resolver;

@@ -49,8 +49,8 @@ interface Prober {
         }
 
         /**
-         * Returns true if the other source, made for an equal check, sends the same request, so that one result serves
-         * both.
+         * Returns true if the other source's probers send the same request as this one's, so that one check result
+         * serves both. Both sources must be made for equal checks.
          */
         default boolean saysTheSame(Source other) {
             return true;

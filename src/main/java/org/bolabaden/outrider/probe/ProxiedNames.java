@@ -13,7 +13,8 @@ import org.bolabaden.outrider.registry.AddressRule;
  */
 record ProxiedNames(Resolver resolver, AddressRule rule) {
     /**
-     * Resolves the name that the proxy uses for a check's backend; empty if it has none, or all addresses are allowed.
+     * Resolves the host name by which the proxy reaches the checked backend, to detect a forbidden address. It is empty
+     * if there is no such separate name, or all addresses are allowed.
      */
     Optional<Resolver.Answer> find(ScheduledCheck target, long now) {
         return rule.isLimited() && target.partOf == null

@@ -91,7 +91,8 @@ final class RedisProber implements Prober {
     private Optional<String> judge(Question question, Reply reply) {
         if (reply instanceof Reply.Refusal refusal) {
             if (question == Question.AUTH && refusal.code().equals(NO_PASSWORD)) {
-                // The next answer tells whether the login was needed: a server without a password answers anyway.
+                // A Redis without a password refuses AUTH but answers other commands. So the check fails only if a
+                // later command is refused too.
                 refusedLogin = Optional.of(refusal.code());
                 return Optional.empty();
             }

@@ -46,7 +46,7 @@ final class ReplyReader {
         this.most = most;
     }
 
-    /** Takes the next bytes. */
+    /** Appends bytes received from Redis to the parser's buffer. */
     void feed(ByteBuffer more) throws RedisProtocolException {
         if (read > 0) {
             System.arraycopy(bytes, read, bytes, 0, filled - read);

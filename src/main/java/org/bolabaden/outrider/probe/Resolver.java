@@ -104,7 +104,9 @@ final class Resolver {
     /** Hears of names that have lost an address which they had. */
     @FunctionalInterface
     interface Moves {
-        /** The name has these addresses now; none: there is no such name any more. */
+        /**
+         * Called when a host name has lost an address, with its present addresses; none if the name no longer exists.
+         */
         void moved(String host, List<InetAddress> addresses);
     }
 
@@ -199,7 +201,7 @@ final class Resolver {
         return uniqueLocal || address.isSiteLocalAddress() || address.isLoopbackAddress();
     }
 
-    /** Has the name looked up again soon although its addresses are fresh, because a check of them has failed. */
+    /** Makes the host name's cached addresses expire early, because a check of them has failed. */
     void refreshSoon(String host) {
         Name name = names.get(host);
         if (name != null) {
@@ -277,7 +279,8 @@ final class Resolver {
         name.failure = word;
         name.failedAt = clock.getAsLong();
         if (word.equals(LOOPBACK)) {
-            // The name now resolves to loopback, and a proxy that resolves it for itself follows that at once.
+            // The name now resolves to a forbidden loopback address. Drop its cached addresses at once, since a proxy
+            // that resolves the name itself would already connect to loopback.
             name.addresses = List.of();
         }
         if (word.equals(NOT_FOUND) && !name.addresses.isEmpty() && denied.putIfAbsent(host, name) == null) {

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to the loop's thread.
  */
 final class ScheduledCheck extends DueQueue.Entry {
-    // Bounds the addresses remembered for a name. Beyond it all are forgotten, and must prove themselves again.
+    // Bounds the addresses for which a port check remembers whether the server hangs up after accepting. Beyond it, all
+    // are forgotten and tested anew.
     private static final int MOST_ADDRESSES = 32;
     // After this many timeouts, a backend's checks may not use the connections reserved for backends that answer. It
     // equals the default number of failures that take a backend out, so the deciding checks are not held up.
@@ -48,8 +49,8 @@ final class ScheduledCheck extends DueQueue.Entry {
     long dueNanos;
     long dnsNanos;
     /**
-     * The check's place in the order of a {@link ConcurrencyLimit}; the next field says whether it is queued there as
-     * silent.
+     * The check's arrival number in the queues of the {@link ConcurrencyLimit}. The next field says whether it is in
+     * the queue for backends that do not answer.
      */
     long arrival;
 
@@ -60,8 +61,8 @@ final class ScheduledCheck extends DueQueue.Entry {
     private Optional<InetSocketAddress> address;
 
     /**
-     * The hang-up history of each address of a port check. The whole check keeps it, since its parts are recreated each
-     * time.
+     * For each address of a port check, the record of whether the server hangs up right after accepting. The outermost
+     * check keeps it, since its member checks are recreated for each run.
      */
     private @Nullable Map<InetSocketAddress, HangUpWatch> hangUps;
 
@@ -80,7 +81,8 @@ final class ScheduledCheck extends DueQueue.Entry {
         this.echoOf = echoOf;
         this.partOf = partOf;
         this.address = address;
-        // A backend on the schedule counts as silent until it has answered.
+        // A newly scheduled backend is treated as timing out until it answers, so it cannot use the connections
+        // reserved for backends that answer.
         timeoutsInARow = regular ? SILENT_AFTER : 0;
     }
 
@@ -127,7 +129,7 @@ final class ScheduledCheck extends DueQueue.Entry {
         return address;
     }
 
-    /** Returns true if this check resolved the name to an address that is not among the name's present ones. */
+    /** Returns true if this check uses an address that the given host name no longer resolves to. */
     boolean hasLostItsAddress(String name, List<InetAddress> present) {
         return plan.literal.isEmpty()
                 && plan.address.host().equals(name)
@@ -148,7 +150,9 @@ final class ScheduledCheck extends DueQueue.Entry {
         }
     }
 
-    /** Switches to another prepared check. The address in use stays preferred if the host name is the same. */
+    /**
+     * Replaces the definition of this check. The address in use stays preferred if the host name and port are the same.
+     */
     void change(PreparedCheck other) {
         boolean stays = other.literal.isEmpty() && other.address.equals(plan.address);
         plan = other;

@@ -24,7 +24,8 @@ record Workers(
     private static final int LOOKUPS = 16;
     private static final int PATIENT = 4;
 
-    // The queue holds more than all names or running checks. If it is ever full, the loop does the work itself, slowly.
+    // The size of a worker pool's queue, above the number of host names or running checks. If it is ever full, the
+    // probe loop does the work itself, slowly.
     private static final int QUEUED = 65_536;
 
     static Workers start(NameService names) {

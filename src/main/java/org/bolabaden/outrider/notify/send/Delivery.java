@@ -13,7 +13,10 @@ record Delivery(Message message, UUID id) {
         return new Delivery(message, UUID.randomUUID());
     }
 
-    /** Returns the retry after a failed attempt, with the message as it is now. */
+    /**
+     * Returns the delivery that retries a failed notification with its updated message. It keeps the id only if the
+     * content is unchanged.
+     */
     Delivery retry(Message now) {
         return now.items().equals(message.items()) && now.missed() == message.missed()
                 ? new Delivery(now, id)

@@ -84,7 +84,8 @@ public final class MessageSender {
      */
     static String told(String words, SecretFiles secrets) {
         String clean = secrets.without(words);
-        // Only an HTTP response is filtered further. Any other text is Outrider's own, and may name a file.
+        // A receiver's HTTP response also has everything hidden that looks like a secret. Other text is Outrider's own,
+        // and that filter could hide a file name in it.
         return PrintableText.line(
                 clean.startsWith("HTTP ") ? ProgramOutput.ofAny().shown(clean) : clean, LONGEST_TOLD);
     }

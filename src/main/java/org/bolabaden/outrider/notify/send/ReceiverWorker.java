@@ -87,7 +87,10 @@ final class ReceiverWorker implements AutoCloseable {
         }
     }
 
-    /** Applies changed settings of the receiver at once. What it has been told is still remembered. */
+    /**
+     * Applies a notification receiver's changed settings at once, and keeps the record of what it was already notified
+     * of.
+     */
     void change(Receiver changed) {
         receiver = changed;
         worker.wake();

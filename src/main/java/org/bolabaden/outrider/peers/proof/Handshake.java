@@ -73,7 +73,10 @@ public record Handshake(Optional<String> nonce, boolean earlier) {
         record Refused(Handshake next, String why) implements Step {}
     }
 
-    /** The asked node, the key and the random value of one request. */
+    /**
+     * The inputs for authenticating one request to a peer: its name, the key derived from the shared token, and a
+     * random value.
+     */
     public record Call(String node, PeerKey key, String random) {
         private Ask.Proof with(String nonce) {
             return new Ask.Proof(new Question(node, nonce, random));

@@ -63,7 +63,8 @@ public final class PeerToken {
     }
 
     /**
-     * The key of a token that may protect the private keys of certificates. Blocks as {@link #read} does.
+     * Returns the key derived from the peers' token, if that token is long enough to protect certificates' private keys
+     * in transit. Blocks as {@link #read} does.
      *
      * @throws IOException when there is no token, or one that can be guessed
      */

@@ -23,10 +23,13 @@ public final class Seal {
     /** The path at which a peer serves a certificate; the fingerprint is appended to it. */
     public static final String PATH = "/api/v1/local/certificates/";
 
-    /** The path of the registry, which travels under the same seal. It takes the fingerprint's place in {@link #keyOf}. */
+    /**
+     * The URL path at which a peer serves its registry, encrypted like a certificate. {@link #keyOf} is given this path
+     * in place of a certificate's fingerprint.
+     */
     public static final String REGISTRY = "/api/v1/local/registry";
 
-    /** The header with the asker's X25519 key. */
+    /** The HTTP header with the requesting node's public X25519 key. */
     public static final String HEADER = "X-Outrider-Key";
 
     private static final String CURVE = "X25519";
@@ -58,7 +61,7 @@ public final class Seal {
         return token.derived("GET " + PATH, fingerprint, askersKey);
     }
 
-    /** Seals a text, and returns the answer: this side's public key, a dot, and the sealed text. */
+    /** Encrypts a text for the requesting node. Returns this side's public key, a dot, and the ciphertext in base64. */
     public String close(String text, PeerKey request, Question question, String askersKey)
             throws GeneralSecurityException {
         byte[] sealed = cipher(Cipher.ENCRYPT_MODE, request, question, askersKey, publicKey())
@@ -67,9 +70,9 @@ public final class Seal {
     }
 
     /**
-     * Decrypts the text in a sealed answer.
+     * Decrypts a peer's answer to a request for a certificate or the registry.
      *
-     * @throws GeneralSecurityException unless a node with the token sealed it for this very question
+     * @throws GeneralSecurityException unless a node with the token encrypted it for this very request
      */
     public String open(String answer, PeerKey request, Question question) throws GeneralSecurityException {
         String[] parts = answer.split("\\.", -1);

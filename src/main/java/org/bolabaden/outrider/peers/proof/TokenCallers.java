@@ -18,7 +18,8 @@ import java.util.function.LongSupplier;
 public final class TokenCallers {
     private static final int MOST = 1_024;
     private static final int MISSED = 3;
-    // The longest peers.interval, plus a margin.
+    // The longest gap between a peer's requests that is taken for its polling interval: the maximum of peers.interval,
+    // plus a margin.
     private static final Duration LONGEST = Duration.ofSeconds(70);
 
     private final LongSupplier nanos;
