@@ -154,7 +154,7 @@ public final class Commands implements AutoCloseable {
     private static void end(Collection<Process> ending, Duration grace) {
         List<ProcessHandle> all = new ArrayList<>();
         for (Process process : ending) {
-            // A script is told before its children. Otherwise it may see them end, and exit before its trap has run.
+            // Signal a script before its children. Otherwise it may see them end, and exit before its trap has run.
             all.add(process.toHandle());
             process.descendants().forEach(all::add);
         }

@@ -19,7 +19,10 @@ public record ConnectionTarget(Endpoint address, Optional<Login> login, CheckTls
         ALWAYS,
         /** The login is tried first; a server that has no password is used without it. */
         WHERE_TAKEN,
-        /** The login is sent only if the server demands one, because the password belongs to another server. */
+        /**
+         * The login is sent only if the server demands one. This is for a Sentinel whose configured login is that of
+         * the Redis servers, and so may not be meant for it.
+         */
         WHEN_ASKED
     }
 

@@ -19,7 +19,8 @@ import io.vertx.redis.client.RedisOptions;
  * whose TCP client adds the guard, behind TLS.
  */
 final class GuardedClient extends VertxWrapper {
-    // A Sentinel is asked a few questions about each master at once. The client reserves this many slots.
+    // The most commands that may await an answer on one connection; the Vert.x client reserves a slot for each. A
+    // Sentinel gets a few commands for each of its masters at once.
     private static final int MOST_OPEN_QUESTIONS = 4096;
     private static final int NEVER = -1;
 

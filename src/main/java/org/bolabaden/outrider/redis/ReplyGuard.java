@@ -49,8 +49,8 @@ final class ReplyGuard extends ByteToMessageDecoder {
     }
 
     /**
-     * The client gives up when its greeting, PING, is refused. But a Redis that is loading, or whose default user may
-     * run no command, refuses PING and still answers AUTH and ROLE. A refused greeting therefore counts as answered.
+     * Replaces an error in answer to the connection's first PING with PONG, so that the Vert.x client does not give up.
+     * A Redis that is loading, or whose default user may run no command, refuses PING but still answers AUTH and ROLE.
      */
     private ByteBuf passed(ByteBuf answer) {
         if (!greeted && answer.getByte(0) == '-') {

@@ -40,7 +40,10 @@ final class ReplyLimits {
         return 0;
     }
 
-    /** Checks one value, or the head of a list. Returns false while it is incomplete. */
+    /**
+     * Checks the syntax and size of the next value or list header in a Redis answer. Returns false if its bytes have
+     * not all arrived yet.
+     */
     private boolean checkValue(ByteBuf bytes) throws RedisProtocolException {
         byte type = bytes.getByte(checked);
         require("+-:$*".indexOf(type) >= 0, "it does not speak Redis' protocol");

@@ -17,7 +17,8 @@ import java.util.function.Consumer;
  */
 final class Subscription {
     private static final Set<String> MESSAGES = Set.of("message", "pmessage");
-    // Bounds the messages a second. A hundred masters that fail over at once publish some two thousand.
+    // The most Pub/Sub messages that a server may send in a second. A hundred masters that fail over at once cause some
+    // two thousand.
     private static final int MOST_MESSAGES = 10_000;
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -31,14 +32,17 @@ final class Subscription {
         this.listener = listener;
     }
 
-    /** Returns the answer to the command that is sent next. */
+    /** Returns a future for the server's answer to the command that the caller sends next. */
     Future<Reply> nextAnswer() {
         Promise<Reply> answer = Promise.promise();
         waiting.add(answer);
         return answer.future();
     }
 
-    /** Takes what the server sent, and returns false if it is neither a message nor an answer that is waited for. */
+    /**
+     * Passes a Pub/Sub message to the listener, and any other reply to the oldest unanswered command. Returns false if
+     * no command was waiting for that reply.
+     */
     boolean take(Reply reply) throws RedisProtocolException {
         List<String> words = reply instanceof Reply.Several ? reply.words() : List.of();
         if (!words.isEmpty() && MESSAGES.contains(words.getFirst())) {
@@ -58,8 +62,8 @@ final class Subscription {
     }
 
     private void count() throws RedisProtocolException {
-        // A timer resets the count, not the clock. It does not fire while a backlog is read, so a flood of messages is
-        // noticed even on a machine too slow to keep up.
+        // Reset the count of messages per second by a timer instead of comparing times. The timer does not fire while a
+        // backlog is read, so a flood is noticed even on a machine too slow to keep up.
         if (counted == 0) {
             vertx.setTimer(SECOND.toMillis(), fired -> counted = 0);
         }

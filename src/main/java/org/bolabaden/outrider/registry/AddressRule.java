@@ -20,7 +20,10 @@ public record AddressRule(Supplier<RegistryRights> rights, Predicate<String> isO
     /** The message of the exception that is thrown when a name has no allowed address. */
     public static final String LOOPBACK = "leads to this node's loopback, which the registry may not use";
 
-    /** Returns the rule that follows the node's current settings and registry. */
+    /**
+     * Creates the rule for which addresses this node may connect to. It looks at the current settings and registry at
+     * each use, so it stays valid after a reload.
+     */
     public static AddressRule of(Supplier<NodeSettings> settings, Supplier<Registry> registry) {
         return new AddressRule(
                 () -> settings.get().rights(),

@@ -18,14 +18,17 @@ public record AddressTerms(List<String> allowed, boolean ownerOnly, boolean forw
         allowed = List.copyOf(allowed);
     }
 
-    /** Returns whether the route's owner must refuse requests from nodes that did not handle the client's address. */
+    /**
+     * Returns whether the route depends on the client's address. Its owner must then refuse requests from a node that
+     * has neither passed on that address nor applied the route's IP allow list.
+     */
     public boolean matter() {
         return ownerOnly || forwarded || !allowed.isEmpty();
     }
 
     /**
-     * Returns the value that {@link Hops#LIST} must have in a request that is forwarded with headers, or "" if none is
-     * required.
+     * Returns the value of X-Outrider-List that the owner requires on the hop by headers: {@code node} if it must see
+     * the client's address itself, else the route's allowed ranges, or "" if there are none.
      */
     public String ticket() {
         return ownerOnly ? Hops.OF_NODE : Hops.list(allowed);

@@ -45,7 +45,7 @@ public record Backend(
         return new Backend(id, node, address, local, weight, url, upstreamTls, other, wire);
     }
 
-    /** Returns a backend of another service at the same address. */
+    /** Returns a copy of this backend that belongs to the given service and has the given check. */
     public Backend of(ServiceName service, Check other) {
         return new Backend(
                 new BackendId(service, id.endpoint()), node, address, local, weight, url, upstreamTls, other, wire);

@@ -95,7 +95,8 @@ public sealed interface Check {
         }
 
         /**
-         * Returns this schedule for a check that Outrider chose itself, which may wait the given time for the response.
+         * Returns this schedule with a separate time limit for the response. It is for checks that Outrider sets up
+         * itself, where the user has chosen no timeout.
          */
         public Schedule patient(Duration forAnswer) {
             return new Schedule(interval, timeout, Optional.of(forAnswer));
@@ -244,11 +245,11 @@ public sealed interface Check {
             parts = List.copyOf(parts);
         }
 
-        /** How many of the parts must pass. */
+        /** How many of the combined checks must pass. */
         public enum Mode implements Worded {
-            /** Every part must pass. */
+            /** Each of the combined checks must pass. */
             ALL,
-            /** At least one part must pass. */
+            /** At least one of the combined checks must pass. */
             ANY
         }
     }

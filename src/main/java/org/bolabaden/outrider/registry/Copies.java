@@ -21,8 +21,9 @@ public enum Copies {
     THIS_NODE_ONLY;
 
     /**
-     * The request header through which a {@code headers} middleware declares this setting. Traefik's API shows such a
-     * middleware, and Traefik accepts it without Outrider.
+     * The request header by which labels say how a container's copies share traffic, as in
+     * {@code X-Outrider-Copies: pool}. They set it in a {@code headers} middleware, which Traefik's API shows and which
+     * Traefik accepts without Outrider.
      */
     public static final String HEADER = "X-Outrider-Copies";
 

@@ -14,7 +14,7 @@ import java.util.List;
  * @param guard which kind of middleware may answer in place of the application
  * @param http2 whether the route needs HTTP/2 all the way, as gRPC does
  * @param sticky whether a client stays with one container
- * @param legs one for each scheme that the owners serve, HTTPS first
+ * @param legs how this node forwards the requests, for each scheme that the owners serve, HTTPS first
  * @param here the entry points at which this node accepts the route's requests
  * @param since when the route first appeared on a node
  * @param apart nodes that run another application under the same rule, and get none of this route's requests

@@ -13,8 +13,8 @@ import java.util.Optional;
  * through that Traefik, with the host name that clients use.
  */
 public final class EdgeBackend {
-    // Every status passes but 502 to 504, which Traefik sends when it cannot reach the application. Any other comes
-    // from the application or its login.
+    // The status codes that show that an application or its login has answered: all but 502 to 504, which Traefik sends
+    // when it cannot reach the application.
     private static final StatusRanges ANSWERED = StatusRanges.parse("100-501,505-599");
     // 401 passes too, because a login answers before the application does.
     private static final StatusRanges HEALTHY_OR_LOGIN = StatusRanges.parse("200-399,401");
@@ -31,7 +31,7 @@ public final class EdgeBackend {
      * @param host the host name that clients use
      * @param path a path that the service's rule matches; empty if the rule needs more than a check can offer, such as
      *     a client address
-     * @param terms what the service requires of requests from other nodes
+     * @param terms how the route depends on the client's address, which decides the request's X-Outrider-List header
      * @param login whether a login may answer in place of the application
      * @param check the check that services.yaml sets for the host; empty if there is none
      * @param detour whether the request goes to a third node's Traefik, which must forward it to the owner
@@ -100,8 +100,8 @@ public final class EdgeBackend {
     }
 
     /**
-     * Checks only the connection to the node. A request would not match the route, and so would report the container as
-     * absent.
+     * Returns a check that only opens a TLS or TCP connection to the node's Traefik. It is for routes whose rule no
+     * check request can match, where an HTTP check would report the container as absent.
      */
     private static Check connection(URI edge, Check.Schedule schedule) {
         return "https".equals(edge.getScheme())

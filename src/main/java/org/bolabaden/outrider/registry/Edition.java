@@ -24,7 +24,7 @@ public record Edition(long generation, int services, String version) implements 
     }
 
     /**
-     * Parses the text that {@link #toString} writes.
+     * Parses the identifier of a registry's version, written as {@code generation-services-hash}.
      *
      * @throws IllegalArgumentException if the text is not an edition
      */
@@ -36,7 +36,7 @@ public record Edition(long generation, int services, String version) implements 
         return new Edition(Long.parseLong(parts[0]), Integer.parseInt(parts[1]), parts[2]);
     }
 
-    /** Parses an edition, and returns empty if the text is not one. */
+    /** Parses the identifier of a registry's version, {@code generation-services-hash}; empty for any other text. */
     public static Optional<Edition> read(String text) {
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(parse(text));

@@ -14,7 +14,7 @@ public record EntryPoints(Optional<String> secure, Optional<String> plain, boole
     /** The value for a Traefik whose entry points are not known. */
     public static final EntryPoints UNKNOWN = new EntryPoints(Optional.empty(), Optional.empty(), false, false);
 
-    /** The name of the entry point for that scheme. */
+    /** Returns the name of Traefik's entry point for HTTP or HTTPS; empty if there is none or it is unknown. */
     public Optional<String> of(EdgeScheme scheme) {
         return scheme == EdgeScheme.HTTPS ? secure : plain;
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * What this node's proxies need for discovered routes besides the routes themselves.
  *
- * @param listener the listener of the PROXY hop in HAProxy; empty: no owner is proven to take that hop
+ * @param listener the listener of the PROXY hop in HAProxy; empty if no owner is known to accept the PROXY protocol
  * @param closed routes of other nodes that this node refuses, so that no other router gets their requests
  * @param peers the addresses of the other nodes
  * @param authorities the certificates of {@code discovery.ca_file} as PEM text; empty: the system's are used
@@ -17,7 +17,7 @@ import java.util.Optional;
 public record Forwarding(
         Optional<Listener> listener, List<Closed> closed, List<String> peers, String authorities, EntryPoints here) {
 
-    /** The value for a node without discovery. */
+    /** The forwarding settings of a node without discovery: no listener, no refused routes and no peers. */
     public static final Forwarding NONE =
             new Forwarding(Optional.empty(), List.of(), List.of(), "", EntryPoints.UNKNOWN);
 
@@ -45,7 +45,7 @@ public record Forwarding(
             return URI.create("http://" + bind);
         }
 
-        /** Omits the key, which is a secret. */
+        /** Describes the listener without the secret that requests to it must carry. */
         @Override
         public String toString() {
             return bind + " for " + nodes + " to " + targets + " by " + ca;

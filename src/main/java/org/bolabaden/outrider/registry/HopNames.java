@@ -30,8 +30,8 @@ public final class HopNames {
     }
 
     /**
-     * Returns the header value that selects the pool if HAProxy has it and one of its servers is up, and the node
-     * otherwise.
+     * Returns the value of X-Outrider-To, {@code key/node/pool}: a secret and the names of two HAProxy backends.
+     * HAProxy uses {@code pool} if it exists and has a server that is up, and {@code node} otherwise.
      */
     public static String request(String key, String node, String pool) {
         return key + "/" + node + "/" + pool;

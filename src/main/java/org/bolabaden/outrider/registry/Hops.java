@@ -36,13 +36,16 @@ public final class Hops {
      */
     public static final String LIST = "X-Outrider-List";
 
-    /** A value of {@link #LIST}: the PROXY protocol carries the client's address, and that address is public. */
+    /** The value of X-Outrider-List when the PROXY protocol carries the client's address, and that is public. */
     public static final String OF_VISITOR = "visitor";
 
-    /** A value of {@link #LIST}: the PROXY protocol carries the client's address, which is private but not a node's. */
+    /**
+     * The value of X-Outrider-List when the PROXY protocol carries the client's address, and that is private but not a
+     * node's.
+     */
     public static final String OF_PRIVATE = "private";
 
-    /** A value of {@link #LIST}: the client is a node itself, so the owner correctly sees a node's address. */
+    /** The value of X-Outrider-List when the client is a node itself, so the owner rightly sees a node's address. */
     public static final String OF_NODE = "node";
 
     private Hops() {}

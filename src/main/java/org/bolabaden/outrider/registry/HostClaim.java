@@ -12,12 +12,15 @@ import java.util.stream.Stream;
  * @param path matches itself and everything below it, or only itself if it ends with {@code $}; "" matches all paths
  */
 public record HostClaim(Service service, HostPattern host, String path) {
-    /** The precedence of claims that match the same request: the most specific host first, then the longest path. */
+    /** Decides which service gets a request that several match: the most specific host first, then the longest path. */
     public static final Comparator<HostClaim> CLOSEST_FIRST = Comparator.comparing(
                     HostClaim::host, HostPattern.CLOSEST_FIRST)
             .thenComparing(claim -> -claim.path.length());
 
-    /** Returns the claims of a service. A host that is only redirected is claimed with all its paths. */
+    /**
+     * Returns each pair of host and path that a service serves. A host that is redirected gets one pair, for all its
+     * paths.
+     */
     public static List<HostClaim> of(Service service) {
         Site site = service.site();
         return service.hosts().stream()
@@ -46,7 +49,7 @@ public record HostClaim(Service service, HostPattern host, String path) {
                         .map(HostClaim::service));
     }
 
-    /** Returns whether the given path is the claim's path or lies below it. */
+    /** Returns whether the given path equals this path, or lies below it if this path does not end with {@code $}. */
     public boolean covers(String other) {
         if (isExact(path)) {
             return stem(other).equals(stem(path)) || other.equals(stem(path) + "/");
@@ -64,7 +67,10 @@ public record HostClaim(Service service, HostPattern host, String path) {
         return isExact(path) ? path.substring(0, path.length() - 1) : path;
     }
 
-    /** Returns whether the claim's service may restrict access, by its own rules or by Traefik middlewares. */
+    /**
+     * Returns whether the service at this host and path may restrict access, by its own rules or by Traefik
+     * middlewares.
+     */
     public boolean isGuarded() {
         return service.site().isGuarded() || service.middlewares().isPresent();
     }

@@ -99,8 +99,8 @@ public record MaintenanceWindow(Timing timing, Mode mode, Optional<String> reaso
         @Override
         public Stream<Span> around(Instant now) {
             LocalDate today = now.atZone(zone).toLocalDate();
-            // The range has an extra day on each side, because a start time that daylight saving skips may move past
-            // midnight.
+            // Search a week and a day in each direction. The extra day is for a window whose start time daylight saving
+            // skips, and which may then begin after midnight.
             return today.minusDays(WEEK + 1)
                     .datesUntil(today.plusDays(WEEK + 2))
                     .filter(day -> days.contains(day.getDayOfWeek()))

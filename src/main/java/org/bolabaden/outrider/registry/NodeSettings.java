@@ -126,8 +126,8 @@ public record NodeSettings(
                 Optional.of(FrontDoorRules.DEFAULT));
 
         /**
-         * Returns the interval of the checks that follow a sign of trouble. It spreads as many checks as a verdict
-         * needs over one fast interval.
+         * Returns the interval of the quick checks of a backend that is suspected to be down. It is so short that
+         * enough checks to take the backend out begin within one {@code fastInterval}.
          */
         public Duration succession() {
             return fastInterval.dividedBy(Math.max(1, consecutiveFailures - 1));

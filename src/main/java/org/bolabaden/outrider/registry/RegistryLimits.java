@@ -33,8 +33,8 @@ public record RegistryLimits(RegistryRights rights) {
     }
 
     /**
-     * Also checks the file that is at the path now: the proxies read some of these files themselves, and would block
-     * forever on a pipe.
+     * Returns why the registry may not name this file, or empty if it may. It checks the file's type as well as its
+     * path: the proxies read some of these files themselves, and would block forever on a pipe.
      */
     public Optional<String> ofFile(Path file) {
         if (!rights.mayRead(file) && !isReallyInside(file)) {

@@ -18,7 +18,8 @@ import java.util.OptionalInt;
  * @param except rules of requests that these routers leave to other routers, whose priority may be no higher
  * @param tlsOptions the name of the routers' TLS options; empty for those of the entry point
  * @param terms what the route's owners require about the client's address
- * @param guard the router that protects this node's own label; empty if none is needed or there is no such label
+ * @param guard the router that keeps other nodes' requests from the local container if it would misjudge the client's
+ *     address; empty if none is needed or there is no such container
  * @param edges the other nodes that may get the requests, the first owner first, each with the URL of its entry point
  * @param way how the requests get to those nodes
  */
@@ -49,12 +50,16 @@ public record RouteLeg(
          * address.
          */
         PROXY,
-        /** Like {@link #PROXY}, but through the route's own HAProxy backend, which balances over several owners. */
+        /**
+         * The request goes through this node's HAProxy, in which the route has its own backend that balances over
+         * several owners. The PROXY protocol carries the client's address.
+         */
         PROXY_POOL
     }
 
     /**
-     * The router that refuses requests from other nodes that did not handle the client's address.
+     * A Traefik router that protects a local container whose route depends on the client's address. It refuses requests
+     * from a node that has neither passed on that address nor applied the route's IP allow list.
      *
      * @param priority a priority above that of the label's router, which it protects
      * @param except the rules of this node's other routes that have the same priority and must keep their requests

@@ -4,23 +4,26 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import java.util.Map;
 
-/** The facts about the sites of all services together that a template needs. */
+/**
+ * Gives templates what depends on the site settings (hosts, paths, logins and so on) of all services together, such as
+ * the order of HAProxy's routing rules.
+ */
 @RegisterForReflection
 public record AllSites(List<ServiceModel> http, List<ServiceModel> tcp) {
     /**
-     * The routes by exact host name of the HTTP services with a site. HAProxy tries them before the services without a
-     * site.
+     * HAProxy's routing rules for exact host names, of the HTTP services that have site settings such as paths or
+     * logins. HAProxy tries them before the services without such settings.
      */
     public List<HaproxyRoute> namedRoutes() {
         return HaproxyRoute.of(http).filter(route -> !route.claim().wild()).toList();
     }
 
-    /** The routes by host pattern, which HAProxy tries last. */
+    /** HAProxy's routing rules for wildcard hosts, which it tries last. */
     public List<HaproxyRoute> wildRoutes() {
         return HaproxyRoute.of(http).filter(route -> route.claim().wild()).toList();
     }
 
-    /** The hosts that are divided among services by path, each as the match of an ACL. */
+    /** The hosts on which a service takes only certain paths, each written as the pattern of an HAProxy ACL. */
     public List<String> dividedHosts() {
         return HaproxyRoute.of(http)
                 .map(HaproxyRoute::claim)

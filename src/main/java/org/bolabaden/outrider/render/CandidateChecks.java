@@ -39,7 +39,10 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
         return problems;
     }
 
-    /** Returns the definitions that the file on disk has and the text that would replace it lacks. */
+    /**
+     * Returns the named definitions, such as {@code frontend stats}, that a proxy's file would lose if the newly
+     * rendered text replaced it.
+     */
     List<String> lost(RenderedOutput next, FileContent disk) {
         return of(next.proxy()).lost(disk.text(), next.text());
     }
@@ -68,8 +71,8 @@ record CandidateChecks(Map<Proxy, OutputCheck> checks) {
     }
 
     /**
-     * Returns the user's own HAProxy files that have no validate command. Such a file may need files and options that
-     * only the user's command knows, so a command replaces this check.
+     * Returns the HAProxy files that come from the user's own templates and have no validate command. Those with a
+     * command skip the built-in check, since they may need files and options that only the command knows.
      */
     private static List<Candidate> own(Proxy proxy, List<Candidate> candidates) {
         return candidates.stream()

@@ -43,8 +43,8 @@ public record CheckModel(
         return status.length() == 3 ? status : "";
     }
 
-    // Traefik resolves a check's path like a link: //host is another host, dots go up, and characters that no URL has
-    // are encoded.
+    // Returns whether Traefik would request a check's path unchanged. It resolves the path like a link: //host is
+    // another host, ".." goes up, and characters that are invalid in a URL are encoded.
     private static boolean isKeptByUrls(String path) {
         try {
             URI at = URI.create("http://h");

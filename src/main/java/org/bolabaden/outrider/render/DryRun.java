@@ -53,7 +53,10 @@ record DryRun(
         }
     }
 
-    /** Returns the reason for which a real round would leave the file alone; empty if it would write the file. */
+    /**
+     * Returns why Outrider would refuse to overwrite the file outside a dry run, such as a user's edit; empty if no
+     * reason is known.
+     */
     private Optional<String> held(Template template, String text, Optional<FileContent> file) {
         if (store.isClosed(template.output())) {
             return Optional.empty();
@@ -75,7 +78,7 @@ record DryRun(
                 for (Template template : templates) {
                     String text = texts.get(template);
                     if (text != null) {
-                        // Each candidate gets a directory of its own, since two outputs may have the same file name.
+                        // Each text to check gets its own directory, since two rendered files may have the same name.
                         Path place = Files.createDirectory(directory.resolve(String.valueOf(candidates.size())));
                         Path file =
                                 place.resolve(String.valueOf(template.output().getFileName()));

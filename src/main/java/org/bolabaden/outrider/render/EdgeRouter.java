@@ -60,7 +60,10 @@ public record EdgeRouter(
         return places.size() > 1 && !places.getFirst().name().isEmpty();
     }
 
-    /** The destinations, divided into Traefik's load balancers. */
+    /**
+     * Groups the route's servers into Traefik load balancers: one for each if their requests are counted separately,
+     * else one for all.
+     */
     public List<List<Place>> balancers() {
         return apart() ? places.stream().map(List::of).toList() : List.of(places);
     }
@@ -139,7 +142,7 @@ public record EdgeRouter(
         return rules.refused();
     }
 
-    /** Leaves out {@link #to}, which contains the secret key of the PROXY hop. */
+    /** Describes the router without {@link #to}, which contains the secret key of the PROXY hop. */
     @Override
     public String toString() {
         return name + " to " + places;

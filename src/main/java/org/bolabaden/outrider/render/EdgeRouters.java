@@ -21,7 +21,7 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.RouteLeg;
 import org.bolabaden.outrider.registry.Service;
 
-/** Makes the {@link EdgeRouter}s of a plan. Pure. */
+/** Derives from a plan the Traefik routers that forward the requests of discovered routes to other nodes. Pure. */
 final class EdgeRouters {
     private static final int FEW = 100;
     private static final int NAMES_IN_A_ROUTER = 50;
@@ -86,8 +86,8 @@ final class EdgeRouters {
     }
 
     /**
-     * Returns true if the route's certificates have passed a check. Shared connections verify only the first name, so
-     * sharing needs that.
+     * Returns true if health checks have verified the other owners' certificates for a route. On the hop by headers,
+     * routes may share a router only then, because its connections verify only the first route's host name.
      */
     private static boolean hasProvenCertificates(List<ServerPlan> others) {
         return (others.isEmpty() || others.stream().anyMatch(EdgeRouters::isUp))
@@ -148,8 +148,9 @@ final class EdgeRouters {
     }
 
     /**
-     * Returns the header value by which Traefik tells this node's HAProxy where to forward a request. If possible it
-     * says to choose the pool by the request's host, so that routes which share their routers send the same value.
+     * Returns the value of X-Outrider-To, by which Traefik tells this node's HAProxy where to forward a request. If the
+     * service is named after its host, the value leaves the name out and HAProxy appends the request's host. Several
+     * routes can then share one router and one value.
      */
     private static String request(Forwarding.Listener listener, Service service, DiscoveredRoute route, RouteLeg leg) {
         String pool = service.name().value().equals(route.host())

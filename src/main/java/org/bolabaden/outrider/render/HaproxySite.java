@@ -102,8 +102,8 @@ final class HaproxySite {
                 ? "{ path -m reg " + Quoting.haproxy("^" + Quoting.regex(one.path()) + (one.below() ? "(/|$)" : "$"))
                         + " }"
                 : "{ var(txn.host) -m str " + one.host() + " }";
-        // The location includes the host, because a remaining path that begins with two slashes would name another
-        // host.
+        // Redirect to a full URL even within the same host: a browser would take a bare path that begins with two
+        // slashes for another host.
         String to = Quoting.haproxy((one.staysAtTheHost() ? "%[ssl_fc,iif(https,http)]://%[req.hdr(host)]" : "")
                 + one.to().replace("%", "%%") + "%[pathq,bytes(" + one.path().length() + ")]");
         rules.add("http-request redirect code 301 location " + to + " if METH_GET " + when);
@@ -129,7 +129,10 @@ final class HaproxySite {
         rules.add("http-request deny deny_status 500 if !{ var(txn.admitted) -m bool }");
     }
 
-    /** Removes what the visitor has sent of these headers, in every spelling. */
+    /**
+     * Adds HAProxy rules that delete these headers from a visitor's request, including variants such as
+     * {@code Remote_User} for {@code Remote-User}.
+     */
     private void remove(Collection<String> headers) {
         headers.forEach(header -> rules.add(
                 "http-request del-header " + Quoting.haproxy(HeaderSpellings.regex(List.of(header))) + " -m reg"));

@@ -11,12 +11,16 @@ import java.util.stream.Stream;
  * or a digit is an underscore. So a visitor's {@code Remote_User} or {@code Remote.User} passes for the proxy's {@code Remote-User}. Pure.
  */
 final class HeaderSpellings {
-    // Longer names are not expanded fully: a name with four hyphens has 80 other spellings already.
+    // The most words in a header name for which every mix of "-", "_" and "." between them is listed. Five words give
+    // 80 other spellings already.
     private static final int MOST_PARTS = 5;
 
     private HeaderSpellings() {}
 
-    /** An expression for all spellings of these names in lower case. Go and HAProxy read it alike. */
+    /**
+     * Returns a regular expression that matches these header names in lower case, with any separator in place of a
+     * hyphen. Go and HAProxy read it alike.
+     */
     static String regex(Collection<String> names) {
         return names.stream()
                 .map(name -> name.toLowerCase(Locale.ROOT).replace("-", "[^a-z0-9]"))
@@ -24,8 +28,8 @@ final class HeaderSpellings {
     }
 
     /**
-     * Returns the other spellings with underscores and dots, for a place that takes no regular expression. A long name
-     * gets only the spelling with all underscores and that with all dots.
+     * Lists the spellings of a header name with underscores or dots for hyphens, for settings that take no regular
+     * expression. A long name gets only the spelling with all underscores and that with all dots.
      */
     static Stream<String> others(String name) {
         List<String> parts = List.of(name.split("-", -1));

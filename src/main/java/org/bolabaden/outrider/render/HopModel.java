@@ -5,9 +5,9 @@ import java.util.List;
 import org.bolabaden.outrider.registry.AddressRange;
 
 /**
- * What the built-in templates need for discovered routes besides {@link EdgeRouter}s: for HAProxy the listener and the
- * backends of the PROXY hop, for Traefik the authorities and the routers that refuse. Texts are empty where there is no
- * such thing.
+ * What the built-in templates need for discovered routes besides the forwarding routers. For HAProxy that is the
+ * listener and the backends of the PROXY hop. For Traefik it is the trusted CAs and the routers that refuse requests. A
+ * text is empty if it does not apply.
  *
  * @param bind where HAProxy listens for this node's Traefik
  * @param key the secret that Traefik must send to that listener
@@ -31,7 +31,7 @@ public record HopModel(
         List<Server> watched,
         List<Refusal> closed) {
 
-    /** The model of a node that discovers nothing. */
+    /** The empty hop configuration, for a node without discovery. */
     public static final HopModel NONE =
             new HopModel("", "", "", "", List.of(), List.of(), List.of(), List.of(), List.of());
 
@@ -44,8 +44,8 @@ public record HopModel(
     }
 
     /**
-     * Returns the model without the weights, which HAProxy takes over its runtime socket, and without Traefik's
-     * routers.
+     * Returns only the parts whose change requires a reload of HAProxy. That leaves out the weights, which are set
+     * through its runtime socket, and Traefik's routers.
      */
     HopModel structure() {
         return new HopModel(
@@ -70,7 +70,7 @@ public record HopModel(
         return FileContent.of(authorities).fingerprint().substring(0, 8);
     }
 
-    /** Leaves out the key, which is a secret. */
+    /** Describes the hop without the secret that Traefik sends to HAProxy. */
     @Override
     public String toString() {
         return "hop at " + bind;
@@ -109,13 +109,13 @@ public record HopModel(
     }
 
     /**
-     * An entry point of another node.
+     * A {@code server} line in HAProxy that leads to an entry point of another node's Traefik.
      *
      * @param name the node's name
      * @param address IP address and port
-     * @param watch the name of the server that is checked for it
-     * @param cookie the value that Traefik gives the same node on the hop by headers, so that a cookie holds on both
-     *     hops
+     * @param watch the server in the backend {@code outrider:hop:watch} whose health check this one tracks
+     * @param cookie the node's value in the sticky cookie; Traefik uses the same on the hop by headers, so that a
+     *     visitor stays with the node on either kind of hop
      */
     public record Server(String name, String address, String watch, String cookie, int weight) {
         Server weighing(int other) {

@@ -14,7 +14,7 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.RouteLeg;
 import org.bolabaden.outrider.registry.Service;
 
-/** Makes the {@link HopModel} of a plan. Pure. */
+/** Derives from a plan what templates need for hops between nodes, such as HAProxy's listener and backends. Pure. */
 final class HopModels {
     // A backend for a single node waits longer: there is no other node to try, so a slow handshake is better than none.
     private static final long DIRECT_CONNECT_MILLIS = 3_000;

@@ -19,8 +19,8 @@ import org.bolabaden.outrider.registry.RouteLeg;
  * @param rule the route's own rule
  * @param except rules of requests that belong to other routes
  * @param hosts the hosts that it takes; more than one where routes share their routers
- * @param terms the conditions that its owners have for requests that come from a node
- * @param guard the conditions that this node's own label has for them
+ * @param terms what the route's owners require about the client's address in requests from other nodes
+ * @param guard the same requirements of this node's own container; empty if it has none
  * @param peers the addresses of the other nodes
  */
 @RegisterForReflection
@@ -52,8 +52,8 @@ public record HopRules(
     }
 
     /**
-     * The rule for requests that go no further: checks, second hops, and requests from a node that has not handled the
-     * visitor's address.
+     * The Traefik rule for requests that must not be forwarded again: health checks, requests that have made two hops,
+     * and those from a node that did not pass on or check the visitor's address as the route requires.
      */
     public String last() {
         String ended = terms.matter() ? "(" + TWICE + " || (" + ONCE + " && !" + accepted(terms) + "))" : TWICE;
@@ -70,7 +70,7 @@ public record HopRules(
                 .orElse("");
     }
 
-    /** The route's requests, without those that belong to other routes. */
+    /** Returns the route's Traefik rule, narrowed to exclude the requests that belong to other routes. */
     String taken() {
         return rule + without(except);
     }
@@ -87,7 +87,10 @@ public record HopRules(
         return hosts.size() == 1 ? hosts.getFirst() : "";
     }
 
-    /** Returns the condition that a request's hops were counted for this host. */
+    /**
+     * Returns the Traefik condition that a request's hop count applies to this route: X-Outrider-For names one of the
+     * route's hosts, or is absent.
+     */
     private String counted() {
         String named = hosts.size() == 1
                 ? header(Hops.FOR, host())
@@ -98,12 +101,13 @@ public record HopRules(
     }
 
     /**
-     * Returns the condition that the sending node has handled the visitor's address, and that this Traefik has
-     * understood it.
+     * Returns the Traefik condition for accepting a request from another node on a route that depends on the visitor's
+     * address. X-Outrider-List must say that the sender passed on or checked that address, and must fit the client
+     * address that Traefik sees.
      *
-     * <p>Traefik ignores the PROXY header and X-Forwarded-For of a sender that it does not trust, as when a masquerade
-     * begins. So a request is refused that claims a public address and has a private one, or claims a visitor's and has
-     * a node's.
+     * <p>Traefik ignores the PROXY header and X-Forwarded-For of a sender that it does not trust, as when NAT changes
+     * the sender's address. So the condition fails if X-Outrider-List announces a public address and Traefik sees a
+     * private one, or announces a visitor's and Traefik sees a node's.
      */
     private String accepted(AddressTerms wanted) {
         List<String> notPublic = Stream.concat(

@@ -22,14 +22,17 @@ final class OutputBackoff {
     /** Returns true if the same attempt for this file has failed, and the pause before its retry is not over. */
     boolean waits(Path output, String what, Instant now) {
         Attempt attempt = failed.get(output);
-        // A clock that was set back must not make the pause longer.
+        // If the retry is more than one pause away, the clock was set back: do not wait for it.
         return attempt != null
                 && attempt.what().equals(what)
                 && now.isBefore(attempt.next())
                 && !attempt.next().isAfter(now.plus(attempt.pause()));
     }
 
-    /** Returns true if the output's last failed attempt has a key that begins with {@code kind}. */
+    /**
+     * Returns true if the last failure for this rendered file was in the given kind of step, such as rendering.
+     * {@code kind} is a prefix of the text that identifies the attempt.
+     */
     boolean anyOf(Path output, String kind) {
         Attempt attempt = failed.get(output);
         return attempt != null && attempt.what().startsWith(kind);

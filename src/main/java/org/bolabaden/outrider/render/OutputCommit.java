@@ -26,24 +26,24 @@ record OutputCommit(
         InstantSource clock,
         BooleanSupplier stopped) {
     /**
-     * Returns the backoff key of a refused text. Another text or another validate command has another key, and is tried
-     * at once.
+     * Identifies an attempt to write this text, so that its retry is delayed after a refusal. Another text or another
+     * validate command is another attempt, and is tried at once.
      */
     static String attempt(RenderedOutput rendered) {
         return "text " + rendered.fingerprint() + " " + rendered.template().validate();
     }
 
     /**
-     * Returns the backoff key of a validate command that hung. The key has no text in it, since the command would hang
-     * on any.
+     * Identifies a validate command that hung, so that its retry is delayed. The rendered text is not part of the
+     * result, since the command would hang on any text.
      */
     static String hanging(Template template) {
         return "judge " + template.validate();
     }
 
     /**
-     * Checks and writes the due outputs, and those whose validate command from an earlier round has finished. Returns
-     * the outputs that were written.
+     * Validates and writes the rendered files that need replacing, and those whose validate command has finished since
+     * an earlier update. Returns the files that were written.
      */
     List<WrittenOutput> commit(List<OutputAction.Due> due, List<Template> templates) {
         List<ValidateRun> resumed = trials.resumed();
@@ -156,7 +156,7 @@ record OutputCommit(
                                     candidates.add(new Candidate(template, template.output(), content.text())));
                 }
             } catch (IOException toldAlready) {
-                // The unreadable file was already reported for its own output.
+                // Skip the unreadable file. The error was reported when that file itself was to be updated.
             }
         }
         return candidates;

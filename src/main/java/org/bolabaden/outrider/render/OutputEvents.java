@@ -14,7 +14,8 @@ import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /** Keeps the status of every output and emits its events: each distinct problem once, and its end. */
 final class OutputEvents {
-    // A template may fail with another reason each time, so the reported events are forgotten after this many.
+    // How many events are remembered for a rendered file, to avoid repeating them. They are then all forgotten, since a
+    // template may fail with a new reason each time.
     private static final int MOST_REMEMBERED = 32;
 
     private final EventSink events;
@@ -51,7 +52,10 @@ final class OutputEvents {
         }
     }
 
-    /** Returns the event for an output that has recovered without being written, because the fix was elsewhere. */
+    /**
+     * Returns the event {@code output_recovered}, for a rendered file whose problem ended without a write, as when the
+     * operator reloaded the proxy or undid an edit.
+     */
     private static Event recovery(Template template, OutputStatus.State trouble) {
         String how =
                 switch (trouble) {
@@ -85,7 +89,7 @@ final class OutputEvents {
         return reason.startsWith(output + ": ") ? event : event.reason(output + ": " + reason);
     }
 
-    /** Returns the output's status from the last round. */
+    /** Returns the status of the template's rendered file after the last update. */
     Optional<OutputStatus> status(Template template) {
         return Optional.ofNullable(statuses.get(template.output()));
     }

@@ -64,7 +64,7 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
                             .reason(output + ": was edited by somebody else and is overwritten as asked; the edit is "
                                     + where));
         }
-        // The proxy may have loaded the foreign content, so it is no longer known what the proxy runs.
+        // The proxy may have loaded the content that Outrider did not write, so forget which version it runs.
         return record.live(Optional.empty());
     }
 
@@ -78,8 +78,8 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
     }
 
     /**
-     * Puts back the content that the proxy runs: the file from before this round or, if that was never reloaded, the
-     * last content that the proxy was proven to have.
+     * Undoes a write by restoring the file's previous content. If the proxy never loaded that content, restores the
+     * last version that it is known to have loaded, provided the history has it.
      */
     void undo(WrittenOutput written) throws IOException {
         Path output = written.rendered().output();

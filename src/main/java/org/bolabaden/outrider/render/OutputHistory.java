@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Decides which contents of an output are kept: the last {@value #MOST} that are distinct, counting Outrider's by
- * structure and foreign ones by content. Pure; {@link OutputStore} handles the files.
+ * Decides which earlier versions of a rendered file are kept: the last {@value #MOST} distinct ones. Outrider's own
+ * versions count as one if they differ only in server states and weights; others are compared by their whole content.
+ * Pure; {@link OutputStore} handles the files.
  *
  * @param entries the oldest first
  * @param added the entry that now has the content

@@ -41,8 +41,8 @@ record OutputRecord(
     }
 
     /**
-     * Returns true if Outrider wrote this content and the proxy is proven to have another: a reload was cut short or
-     * never came.
+     * Returns true if Outrider wrote this content, but the last version that the proxy is known to have loaded is
+     * another: a reload was cut short or never came.
      */
     boolean unproven(FileContent content) {
         Optional<String> fingerprint = Optional.of(content.fingerprint());
@@ -51,8 +51,8 @@ record OutputRecord(
     }
 
     /**
-     * Returns the record updated by the file's present content. If that is what Outrider was about to write before a
-     * crash, the write did take place and is recorded as done.
+     * Recovers from a crash between writing a rendered file and recording that write. If the file has the content that
+     * Outrider was about to write, returns a record with the write marked as done; otherwise this record.
      */
     OutputRecord seen(FileContent file) {
         Optional<String> fingerprint = Optional.of(file.fingerprint());
@@ -61,7 +61,10 @@ record OutputRecord(
                 : this;
     }
 
-    /** Returns true if the file that was written last differs from what the proxy has proven to run. */
+    /**
+     * Returns true if the version that Outrider wrote last differs from the last that the proxy is known to have
+     * loaded.
+     */
     boolean isAheadOfProxy() {
         return written.isPresent() && live.isPresent() && !live.equals(structure) && !live.equals(written);
     }
@@ -71,8 +74,8 @@ record OutputRecord(
     }
 
     /**
-     * Returns the record after the user has edited the user's part of the file, which then counts as Outrider's
-     * content.
+     * Returns a record by which the edited file still counts as written by Outrider. It is for edits that touch only
+     * the part of a rendered file that is reserved for the user.
      */
     OutputRecord edited(FileContent file) {
         return new OutputRecord(written, Optional.of(file.fingerprint()), structure, live, at, history);

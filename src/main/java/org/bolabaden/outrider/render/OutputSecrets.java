@@ -16,7 +16,8 @@ import org.bolabaden.outrider.secret.SecretFile;
  * its file serves nothing. A closed directory protects each new version of the file too.
  */
 final class OutputSecrets {
-    // The start of a matcher whose value may be a key that passes a login.
+    // Finds Header and Query matchers in a Traefik rule. Their values may be secrets, such as a key that bypasses a
+    // login.
     private static final Pattern ASKS_FOR_VALUE = Pattern.compile("\\b(Header|Query)(Regexp)?\\(`[A-Za-z0-9_-]+`,");
     // Only the running sidecar knows the secret that Traefik sends to HAProxy for a hop, so lint looks for the header
     // that carries it.
@@ -67,7 +68,9 @@ final class OutputSecrets {
                 .toList();
     }
 
-    /** Returns the rendered rules that may repeat a label's rule, and so its secret values. */
+    /**
+     * Returns the Traefik rules to search for secrets: those that may contain a rule copied from a container's label.
+     */
     private static Stream<String> rules(TemplateModel model) {
         return Stream.of(
                         model.edgeRouters().stream().map(EdgeRouter::rule),

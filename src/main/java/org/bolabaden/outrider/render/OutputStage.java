@@ -146,8 +146,8 @@ public final class OutputStage implements Stage, CauseSource {
     }
 
     /**
-     * Adds the router planner's notes to the status of Traefik's file, which may be live and still lack routers that
-     * the user expects.
+     * Adds the notes for the operator about Outrider's routers to the status of the built-in Traefik file. That file
+     * may be in effect and still lack routers that the user expects.
      */
     private OutputStatus noted(OutputStatus status) {
         List<String> notes = traefik.notes();
@@ -228,8 +228,8 @@ public final class OutputStage implements Stage, CauseSource {
     }
 
     /**
-     * Stops after the running round, if that ends soon. Otherwise the user's commands are killed, and a reload in
-     * progress counts as unproven. The files stay as they are.
+     * Stops updating the rendered files, and waits briefly for an update in progress. After that the user's commands
+     * are killed, and an unfinished reload is not recorded as done. The files stay as they are.
      */
     @Override
     public void close() {

@@ -222,15 +222,15 @@ public final class OutputStore {
     }
 
     /**
-     * Runs the round under a lock, so that no other Outrider process writes the same outputs. Waits for a process that
-     * holds the lock.
+     * Runs an update of the rendered files under a file lock, so that no other Outrider process writes them meanwhile.
+     * Waits for a process that holds the lock.
      */
     <T> T withLock(Supplier<T> round) {
         Optional<FileChannel> lock = lock();
         savedInRound = false;
         refusedInRound = lock.isEmpty();
         try {
-            // Records that the disk refused in an earlier round are saved again.
+            // Retry saving the state of rendered files that could not be written to disk earlier.
             Map.copyOf(unsaved).forEach(this::save);
             return round.get();
         } finally {
@@ -247,8 +247,8 @@ public final class OutputStore {
     }
 
     /**
-     * Takes the lock; empty if locking is not possible here. The rounds of two processes may then fail, and are tried
-     * again.
+     * Takes the file lock that keeps two Outrider processes from updating the rendered files at once; empty if locking
+     * is not possible. Simultaneous updates may then fail, and are tried again.
      */
     private Optional<FileChannel> lock() {
         try {

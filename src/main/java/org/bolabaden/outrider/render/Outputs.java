@@ -22,9 +22,9 @@ import org.bolabaden.outrider.process.Commands;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * Updates the proxies' files as one transaction: each is rendered, compared, checked, written whole and made live, or
- * left as it was with an event that says why. Level-triggered: each round compares anew, and writes nothing if all is
- * as it should be.
+ * Updates the proxies' files as one transaction: each is rendered, compared, checked, written whole and loaded by its
+ * proxy, or left as it was with an event that says why. One such update of all files is called a round. Each round
+ * compares anew, and writes nothing if all is as it should be.
  *
  * <p>A round blocks while the proxies' checks and reloads run, and for a moment while the user's validate commands do.
  * An output whose command takes longer is left to the round after the command's end. Only one round runs at a time. Its
@@ -53,7 +53,7 @@ public final class Outputs implements AutoCloseable {
     private final ExposedOutputs exposed;
     private volatile Runnable lateVerdict = () -> {};
 
-    /** How a round treats files that a user has edited. */
+    /** How an update treats rendered files that a user has edited. */
     public enum Mode {
         /** Edited files are left alone and reported. */
         NORMAL,
@@ -120,7 +120,7 @@ public final class Outputs implements AutoCloseable {
     }
 
     /**
-     * Runs one round, which brings the outputs in line with the models.
+     * Updates all rendered files once: renders each template, and checks, writes and reloads what has changed.
      *
      * @param templates all templates of this node, in their order
      * @param models gives the model for each template
@@ -173,8 +173,8 @@ public final class Outputs implements AutoCloseable {
     }
 
     /**
-     * Returns the templates that the round is working on, as {@code TEMPLATE for OUTPUT, …}, to name the suspects when
-     * a round breaks off. It is empty if there are none in particular. Thread-safe.
+     * Returns the templates whose files are being updated now, as {@code TEMPLATE for OUTPUT, …}, for the error message
+     * if the update breaks off. It is empty if there are none in particular. Thread-safe.
      */
     public Optional<String> inProgress() {
         List<String> names = current.stream()
@@ -183,7 +183,7 @@ public final class Outputs implements AutoCloseable {
         return names.isEmpty() ? Optional.empty() : Optional.of(ErrorText.listed(names));
     }
 
-    /** Returns the texts that a round would write, with their problems. It changes nothing. */
+    /** Returns the texts that an update of the rendered files would write, with their problems. It changes nothing. */
     public List<Preview> preview(List<Template> templates, Function<Template, TemplateModel> models) {
         return previewing.preview(templates, models);
     }
@@ -206,7 +206,7 @@ public final class Outputs implements AutoCloseable {
             OutputAction action =
                     OutputAction.of(rendered, record, file, mode == Mode.FORCE, disk -> checking.lost(rendered, disk));
             if (!record.equals(known) && action instanceof OutputAction.Settled) {
-                // The user's edit has not been checked yet, so the file goes through the checks.
+                // The user has edited their part of the file. Treat it as changed, so that the edit is validated.
                 action = new OutputAction.Due(rendered, record, file, OutputAction.Origin.US);
             }
             boolean tooSoon = action instanceof OutputAction.Due && mode == Mode.NORMAL && waits(rendered);
@@ -224,8 +224,8 @@ public final class Outputs implements AutoCloseable {
     }
 
     /**
-     * Returns true if the template exceeded its limits a moment ago. Each try would hold up all other outputs for
-     * seconds, and only an edit can help.
+     * Returns true if the template is to be skipped, because rendering it recently exceeded the limits, as an endless
+     * loop does. Each try would hold up all other files for seconds, and only an edit can help.
      */
     private boolean runsAway(Template template, TemplateModel model) {
         return retries.anyOf(template.output(), RENDERING)
@@ -288,17 +288,18 @@ public final class Outputs implements AutoCloseable {
     }
 
     /**
-     * Sets the action that starts another round. It runs, on any thread, when a validate command ends that a round did
-     * not wait for.
+     * Sets the callback that requests another update of the rendered files. It runs, on any thread, at the end of a
+     * validate command that was too slow for its own update to wait for.
      */
     public void onValidated(Runnable round) {
         lateVerdict = round;
     }
 
     /**
-     * Waits for the validate commands that the last round did not wait for, at most for their time limit.
+     * Waits for the user's validate commands that still run after the last update of the rendered files, at most for
+     * their time limit.
      *
-     * @return true if there were any; another round then takes up their results
+     * @return true if there were any; the next update then uses their results
      */
     public synchronized boolean awaitValidation() {
         boolean any = validations.anyPending();
@@ -307,8 +308,8 @@ public final class Outputs implements AutoCloseable {
     }
 
     /**
-     * Kills the user's running commands and all processes that they started. A file whose reload is cut short stays,
-     * and counts as unproven.
+     * Kills the user's running commands and all processes that they started. A file whose reload is cut short stays on
+     * disk, but is not recorded as loaded by its proxy.
      */
     @Override
     public void close() {

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 @RegisterForReflection
 public record PoolModel(String name, boolean up, List<ServerModel> servers, boolean apart) implements ModelPart {
     static final String ALL = "all";
-    // In a sticky pool a local server's weight is multiplied by this, since Traefik has no backup server that still
-    // serves the clients with its cookie.
+    // With sticky sessions, a local server's weight is multiplied by this, so that it gets nearly all new clients. The
+    // other servers cannot be mere backups: Traefik would not send them the clients that have their cookie.
     private static final int LOCAL_FIRST = 100_000;
 
     public PoolModel {

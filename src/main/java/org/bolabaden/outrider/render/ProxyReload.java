@@ -13,9 +13,9 @@ import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * Makes the written files live, with one run of each reload in a round, however many files it covers. A file that a
- * proxy refuses is put back, and a file that it loads is recorded. A file that its proxy turns out not to run has that
- * status in each round, until the proxy runs it.
+ * Reloads the proxies after their files were written, running each reload once however many files it covers. If a proxy
+ * refuses a file, the old one is restored; if it loads the file, that is recorded. A file that its proxy turns out not
+ * to use is reported as such at each update, until the proxy uses it.
  */
 record ProxyReload(
         Map<Proxy, Reload> reloads,
@@ -31,7 +31,10 @@ record ProxyReload(
         reloads = Map.copyOf(reloads);
     }
 
-    /** Returns the backoff key of a failed reload, so that only another structure is tried at once. */
+    /**
+     * Identifies an attempt to reload with this text, so that its retry is delayed after a failure. For HAProxy, texts
+     * that differ only in what the runtime socket can change, such as weights, are the same attempt.
+     */
     static String attempt(RenderedOutput rendered) {
         return "reload " + rendered.mark();
     }
@@ -41,7 +44,7 @@ record ProxyReload(
     }
 
     /**
-     * Reloads the proxies of these outputs, and sets each output's status for the round.
+     * Reloads the proxies that read these rendered files, and records each file's resulting status.
      *
      * @param templates all templates of this node
      */

@@ -8,7 +8,10 @@ import java.util.stream.Stream;
 public final class RateAdvice {
     private RateAdvice() {}
 
-    /** Returns one line for each finding in the model of {@code builtin:traefik-http}. */
+    /**
+     * Returns the warnings about how Traefik applies each service's {@code rate_limit}, one line each, given the model
+     * of {@code builtin:traefik-http}.
+     */
     public static List<String> of(TemplateModel model) {
         return model.http().stream()
                 .filter(service ->

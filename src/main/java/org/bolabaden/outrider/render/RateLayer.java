@@ -25,10 +25,11 @@ public record RateLayer(
     private static final String MARK = ":once";
 
     /**
-     * Splits a service's routers; empty if it has no rate limit, or if children would make no difference.
+     * Splits a service's Traefik routers into parents, which apply the rate limit, and children, which route the
+     * requests. Returns empty if it has no rate limit, or if the split would make no difference.
      *
-     * @param own the routers as one layer
-     * @param directHost empty if the service has no router for it
+     * @param own the service's routers before the split
+     * @param directHost the service's per-node host name; empty if it has no router for that name
      */
     static Optional<RateLayer> of(
             Service service, List<ServiceRouter> own, TraefikRouters.OfService planned, String directHost) {

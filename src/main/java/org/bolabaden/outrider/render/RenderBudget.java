@@ -38,8 +38,8 @@ final class RenderBudget {
         if (System.nanoTime() - nextLook < 0) {
             return;
         }
-        // The wall clock is cheap to read and never behind the thread's CPU time, so it decides when CPU time is read
-        // next.
+        // Reading CPU time is costly, so read it again only when the remaining time has passed on the wall clock. The
+        // thread cannot use up its CPU time sooner.
         long left = limits.time().toNanos() - (ThreadTime.nanos() - start);
         nextLook = System.nanoTime() + left;
         if (left <= 0) {

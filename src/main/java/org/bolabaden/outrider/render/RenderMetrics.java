@@ -9,7 +9,7 @@ import org.bolabaden.outrider.registry.NodeSettings.Template;
 public final class RenderMetrics {
     private final MeterRegistry registry;
 
-    /** The result of a round for one template. */
+    /** The result of one attempt to update a rendered file, as the metrics count it. */
     enum Result implements Worded {
         /** The output was written. */
         SUCCESS,

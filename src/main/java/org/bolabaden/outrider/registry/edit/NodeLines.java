@@ -24,7 +24,7 @@ public record NodeLines(String name, Optional<String> address) {
         return !new YamlText(file).members(NODES).isEmpty();
     }
 
-    /** The file with this node at the end of its {@code nodes}. */
+    /** Returns the text of a registry file with this node appended to {@code nodes}. */
     public String amongNodes(String file) {
         return new YamlText(file)
                 .with(
@@ -35,7 +35,10 @@ public record NodeLines(String name, Optional<String> address) {
                 .text();
     }
 
-    /** The file with this node's Redis and Sentinel in the service {@code redis-main}, if the file has that service. */
+    /**
+     * Returns the text of a registry file with this node's Redis and Sentinel added to the service {@code redis-main},
+     * if the file has that service.
+     */
     public String withRedis(String file) {
         String host =
                 address.map(one -> one.contains(":") ? "[" + one + "]" : one).orElse(name);
@@ -44,7 +47,10 @@ public record NodeLines(String name, Optional<String> address) {
                 .text();
     }
 
-    /** The file without this node and its backends and Sentinels. A list that names no other node stays as it is. */
+    /**
+     * Returns the text of a registry file with this node, its backends and its Sentinels removed. A list that names no
+     * other node stays as it is.
+     */
     public String erasedFrom(String file) {
         YamlText text = new YamlText(file).without(NODES, this::isOurs);
         for (String section : List.of("http", "tcp")) {

@@ -111,7 +111,10 @@ record YamlText(String text) {
         return offset(node.getStartMark());
     }
 
-    /** The parser ends a block at the next key, behind the comments of that key. So a block ends here with its last value. */
+    /**
+     * Returns the offset at which a YAML value ends. For an indented mapping or list that is the end of its last value,
+     * because the parser's end mark would include the comments above the next key.
+     */
     private int endOf(Node node) {
         List<Member> members = membersOf(node);
         return isFlow(node) || members.isEmpty()

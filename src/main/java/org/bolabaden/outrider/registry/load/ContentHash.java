@@ -7,7 +7,9 @@ import java.util.HexFormat;
 import java.util.SortedMap;
 import org.bolabaden.outrider.files.Sha256;
 
-/** A short hash of what the files say, equal on every node that has the same files under the same names. */
+/**
+ * Computes a registry's version: a short hash that is equal on every node that has the same files under the same names.
+ */
 final class ContentHash {
     private static final int SHOWN_DIGITS = 12;
 

@@ -32,8 +32,8 @@ record FileStamp(List<Object> state, int recent) {
             if (attributes == null) {
                 return MISSING;
             }
-            // The file key shows where links lead in one system call. Resolving the real path takes a call for each
-            // component.
+            // Resolve links only if there is no file key (device and inode). The key already shows when a link's target
+            // changes, and resolving takes a system call for each component of the path.
             Path real = attributes.fileKey() == null ? path.toRealPath() : path;
             return attributes.isDirectory() ? ofDirectory(real, attributes) : ofFile(real, attributes);
         } catch (IOException gone) {

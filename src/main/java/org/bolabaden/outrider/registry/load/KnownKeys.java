@@ -16,7 +16,7 @@ public final class KnownKeys {
         return All.NAMES.contains(name);
     }
 
-    /** Holds the names, so that they are computed only when a file first has a mistake. */
+    /** Holds the names of all configuration keys, so that they are computed only when a file first has a mistake. */
     private static final class All {
         private static final Set<String> NAMES = names();
 
@@ -27,7 +27,8 @@ public final class KnownKeys {
             return Set.copyOf(names);
         }
 
-        // Recurses, because findValues does not search below the first "properties" of a branch.
+        // Collects the key names of a JSON Schema at every depth. Jackson's findValues does not search inside a
+        // "properties" that it has found, so this recurses.
         private static void add(JsonNode keys, Set<String> names) {
             keys.fieldNames().forEachRemaining(names::add);
             keys.findValues("properties").forEach(inner -> add(inner, names));

@@ -40,7 +40,10 @@ record RawCheck(Optional<CheckKind> kind, Values written, Optional<Parts> parts)
                 nearer.parts.or(() -> nearer.kind.isPresent() ? Optional.empty() : parts));
     }
 
-    /** Returns what the parts inherit: this check without its parts, with the given kind. */
+    /**
+     * Returns the settings that the checks under {@code all:} or {@code any:} inherit: this enclosing check's own keys,
+     * with the given kind.
+     */
     RawCheck ground(CheckKind actual) {
         return new RawCheck(Optional.of(actual), written, Optional.empty());
     }

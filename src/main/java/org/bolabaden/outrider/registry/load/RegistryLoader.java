@@ -32,9 +32,9 @@ public final class RegistryLoader {
         /** The files are the user's own, in the configuration directory. */
         USER,
         /**
-         * The files are a saved generation, which has every file that was read, plus a description. A file that was
-         * reached under two names is saved only under the first, so a missing file is not a mistake. The version shows
-         * whether the copy is intact.
+         * The files are a copy of an earlier registry that Outrider saved, beside a file that describes the copy. A
+         * missing include is not a mistake here, because a file that was reached under two names is saved only under
+         * the first. The registry's hash shows whether the copy is intact.
          */
         GENERATION;
 

@@ -39,8 +39,8 @@ final class SharedPlaces {
     }
 
     /**
-     * Claims all service names before any alias, so that a name belongs to its service wherever another service's alias
-     * is written.
+     * Reports services that conflict over a name, host, path or port. All service names are registered first, so that a
+     * clash between a name and an alias is reported at the alias.
      */
     void claim(List<RawService> services) {
         Set<String> partly = new HashSet<>();
@@ -60,7 +60,7 @@ final class SharedPlaces {
     }
 
     /**
-     * Claims the hosts that a service has in addition to its name.
+     * Registers a service's {@code hosts}, aliases and redirected hosts, and reports those that are already taken.
      *
      * @param partly the names of services that do not serve the whole host of the same name
      */

@@ -16,7 +16,7 @@ final class TcpCheckSchema implements CheckKind {
                             ExpectSchema.BYTES,
                             EscapedBytes::parse,
                             schema -> schema.put("minLength", 1).put("maxLength", 4 * EscapedBytes.MOST))
-                    // The text is never shown, because users put passwords into it.
+                    // Error messages never quote the text to send, because users put passwords into it.
                     .neverShown(),
             "What to send first, with \\r, \\n, \\t and \\xHH. Without expect, any answer passes.");
 

@@ -8,8 +8,8 @@ import org.bolabaden.outrider.registry.load.LoadedRegistry;
 import org.bolabaden.outrider.registry.yaml.ConfigurationException;
 
 /**
- * The decision whether the files may take effect. If they may not, an earlier registry stays: the generation that an
- * operator pinned, else the one in force, else (at a start) the newest one on disk.
+ * The decision whether the registry's files take effect. If not, an earlier registry is used: the one that an operator
+ * rolled back to, else the one in force, else (at a start) the newest saved one.
  */
 sealed interface RegistryDecision {
     /** The result of reading the files once, with this node's settings. */
@@ -23,7 +23,7 @@ sealed interface RegistryDecision {
         record Broken(NodeSettings settings, ConfigurationException mistakes) implements Reading {}
     }
 
-    /** The files take effect, and a rollback is over. */
+    /** The decision to use the registry as its files have it now, which ends any rollback. */
     record Take(Reading.Good reading) implements RegistryDecision {}
 
     /** An earlier registry stays in force instead of the files. */

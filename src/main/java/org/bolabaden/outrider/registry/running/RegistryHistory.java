@@ -88,7 +88,9 @@ public final class RegistryHistory {
         }
     }
 
-    /** Saves the registry again if its last write failed. The same rules for callers apply as for {@link #keep}. */
+    /**
+     * Saves the registry again if its last write failed. As with {@link #keep}, only one process at a time may call it.
+     */
     public void retryFailedWrite() {
         unsaved.ifPresent(missing -> keep(missing.loaded(), missing.since()));
     }

@@ -133,8 +133,8 @@ public final class RegistryStage {
         Optional<String> newest = history.generations().stream().findFirst().map(SavedRegistry::version);
         boolean same = reading instanceof Reading.Good good
                 && newest.equals(Optional.of(good.loaded().registry().version()));
-        // The saved copy of the same version is not loaded: reading a large registry twice would double the time to the
-        // first check.
+        // If the newest saved registry has the same version as the files, skip it: reading a large registry twice would
+        // double the time to the first check.
         return same ? Optional.empty() : history.newest(reading.settings());
     }
 
@@ -163,8 +163,8 @@ public final class RegistryStage {
     }
 
     /**
-     * Returns the pinned registry. If the pin can no longer be read, the last one stays, so that the files which an
-     * operator rolled back from are not served.
+     * Returns the registry that an operator rolled back to, if any. If pinned.json exists but that registry cannot be
+     * read, returns the previous result, so that a read error does not undo the rollback.
      */
     private Optional<PinnedRegistry> pinned(NodeSettings settings) {
         lastPinned = history.pinned(settings).or(() -> history.hasPin() ? lastPinned : Optional.empty());

@@ -114,7 +114,7 @@ record SavedRegistryStore(Path directory) {
         }
     }
 
-    // Damaged generations count too, so that no number is used twice.
+    // Returns the number for the next saved registry. Damaged ones count too, so that no number is used twice.
     private int nextNumber() throws IOException {
         return 1
                 + children().stream()

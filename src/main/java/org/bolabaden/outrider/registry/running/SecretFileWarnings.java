@@ -71,7 +71,7 @@ public final class SecretFileWarnings implements Stage {
                     }
                 });
             } catch (IOException unreadable) {
-                // The stage that needs the secret reports that it is unreadable.
+                // Skip an unreadable token file: the code that uses the token reports it.
                 return;
             }
         });

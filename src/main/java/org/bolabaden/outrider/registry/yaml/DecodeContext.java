@@ -28,8 +28,8 @@ public record DecodeContext(String path, Problems problems, FileContext file) {
     }
 
     /**
-     * Returns the context below a key that the user chose. Such a key may not be a name at all, so it is marked for
-     * checking before it is shown.
+     * Returns the context for decoding the value of a key that the user chose, such as a service's name. The key is
+     * marked, so that error messages quote it only if it looks like a name: it might be a misplaced secret.
      */
     DecodeContext named(String name) {
         return key(BEGIN + name + END);

@@ -71,7 +71,10 @@ public record ScalarSchema<T>(
                 Repeated.NAMES);
     }
 
-    /** Returns this schema for values that begin with a number. Errors quote only such values. */
+    /**
+     * Returns a copy of this schema whose errors quote an invalid value only if it begins with a number, since anything
+     * else might be a secret.
+     */
     public ScalarSchema<T> ofAmounts() {
         return new ScalarSchema<>(noun, expected, types, parser, schemaWriter, Repeated.AMOUNTS, hint);
     }

@@ -36,7 +36,7 @@ public final class SourceFile {
         return bytes;
     }
 
-    /** Wraps bytes that were read elsewhere, under the given name. */
+    /** Creates a configuration file's content from bytes that the caller has already read. */
     public static SourceFile of(Path name, byte[] bytes) {
         return new SourceFile(name, bytes);
     }

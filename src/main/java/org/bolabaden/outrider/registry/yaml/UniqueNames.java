@@ -21,7 +21,7 @@ public final class UniqueNames {
     }
 
     /**
-     * Claims a name. If it is already taken, reports the mistake and returns false.
+     * Registers a name that must be unique. If it is already taken, reports the duplicate and returns false.
      *
      * @param key the value that must be unique
      * @param by the written value with its position

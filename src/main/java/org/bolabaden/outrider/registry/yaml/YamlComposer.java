@@ -49,7 +49,7 @@ public final class YamlComposer<V> {
     // The deepest nesting level reached inside the innermost open anchor.
     private int reached;
 
-    /** Makes the values of a tree, the inner ones first. */
+    /** Creates the nodes of a parsed YAML tree, children before their parents. */
     public interface Builder<V> {
         V scalar(Mark at, String text, Tag tag);
 
