@@ -51,7 +51,7 @@ public record RenderSchedule(
         this(lastRun, configuredAt, verdictAt, undecided, first, false);
     }
 
-    /** Returns the schedule with a rendering due as after a change of the settings at that time. */
+    /** Returns a copy that makes a rendering due, as if the settings had changed at {@code now}. */
     RenderSchedule at(long now) {
         return new RenderSchedule(lastRun, now, verdictAt, undecided, first, awaitsNodes);
     }
@@ -77,7 +77,7 @@ public record RenderSchedule(
         return new RenderSchedule(lastRun, configuredAt, verdictAt, undecided, first, nodes);
     }
 
-    /** Returns the schedule after a round has begun. */
+    /** Returns a copy that records a rendering begun at {@code now}, with no changes left waiting. */
     public RenderSchedule ran(long now) {
         return new RenderSchedule(now, NEVER, NEVER, undecided, false, awaitsNodes);
     }

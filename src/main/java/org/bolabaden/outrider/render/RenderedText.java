@@ -34,7 +34,7 @@ final class RenderedText extends ResultNode {
 
     void add(ResultNode node) {
         node.process(this::append);
-        // The bytes that inner sections held now count as part of this text.
+        // Update the rendering's size budget: the text of inner template sections now counts as part of this text.
         budget.hold(origin, before + bytes);
     }
 

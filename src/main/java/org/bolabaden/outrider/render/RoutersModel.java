@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param priority the priority of its routers; 0 for the length of their rules
  * @param rule the rule of its requests
  * @param middlewares the middlewares that each request passes first
- * @param own its routers one by one, if it has a site
+ * @param own its individual routers, if it has site settings or shares a host
  * @param tlsOptions the entry point's TLS options, which its routers repeat; empty if there are none
- * @param layers takes the place of {@code own} for a rate limit; null if there is one layer
- * @param refusal keeps labels from its guarded paths; null if it has none
+ * @param layers parent and child routers that replace {@code own} to share one rate limit; null if there are none
+ * @param refusal the routers that keep requests for its guarded paths from a container's router; null if it has none
  * @param twinEntryPoint the entry point at which each router has a copy with TLS; empty if there are no copies
  */
 @RegisterForReflection
@@ -37,7 +37,10 @@ public record RoutersModel(
         middlewares = List.copyOf(middlewares);
     }
 
-    /** The routers that listen at the entry points: {@link #own}, or the parents that take their place. */
+    /**
+     * Returns the service's routers that listen at Traefik's entry points: the parent routers that apply its rate limit
+     * if it has such, or else {@link #own}.
+     */
     public List<ServiceRouter> outer() {
         return layers == null ? own : layers.parents();
     }
@@ -50,7 +53,10 @@ public record RoutersModel(
         return twinEntryPoint.isEmpty() ? List.of("") : List.of("", ":https");
     }
 
-    /** Returns true if the parent with the rate limit takes the requests for {@code directHost} too. */
+    /**
+     * Returns true if the parent router that applies the service's rate limit also matches its per-node host name,
+     * {@code directHost}.
+     */
     public boolean countsDirect() {
         return layers != null && !layers.directRule().isEmpty();
     }

@@ -39,8 +39,8 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
     }
 
     /**
-     * Returns true if the service gets routers at its names. With TLS options it needs an HTTPS entry point in the
-     * settings, or the options would not apply.
+     * Returns true if Traefik routers are written for the service's host names. A service with TLS options gets them
+     * only if {@code traefik.https_entrypoint} is set, since the options would not apply otherwise.
      */
     private boolean isOpen(Service service, TraefikRouters.OfService planned) {
         return planned.open()

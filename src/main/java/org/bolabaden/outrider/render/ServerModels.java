@@ -10,8 +10,8 @@ import org.bolabaden.outrider.registry.Service;
 
 /** Makes the models of a service's servers and their pools. */
 final class ServerModels {
-    // An address that no machine has (RFC 5737) stands in for a forbidden one. A pool must have a server, and Traefik
-    // uses a server that is down when it has no other.
+    // An unused address (RFC 5737), rendered for a server whose name resolves to a forbidden address. The server cannot
+    // be left out, since a pool needs one, nor just marked down, since Traefik uses it when it has no other.
     private static final String NOWHERE = "192.0.2.1";
 
     private ServerModels() {}

@@ -81,7 +81,10 @@ public record ServiceModel(
         return servers.stream().filter(ServerModel::held).toList();
     }
 
-    /** Whether another server could answer, so that it is worth giving up on the first pool early. */
+    /**
+     * Returns true if the service has another server to fall back on, so that the proxy may give up early on the one
+     * that it tries first.
+     */
     public boolean spare() {
         return (second != null && second.up())
                 || !held().isEmpty()

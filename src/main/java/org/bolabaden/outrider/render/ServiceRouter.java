@@ -25,7 +25,10 @@ public record ServiceRouter(
     private static final String STATIC =
             "(Method(`GET`) || Method(`HEAD`)) && !HeaderRegexp(`Authorization`, `.`) && PathRegexp(`(?i)\\.(avif|bmp|css|eot|gif|ico|jpe?g|js|mjs|otf|png|svg|ttf|webp|woff2?)$`)";
 
-    /** Makes the routers of a service that has a site of its own, or shares a host. */
+    /**
+     * Makes the Traefik routers of a service that has site settings, such as paths or limits, or that shares a host
+     * name with another service.
+     */
     static List<ServiceRouter> of(
             Service service,
             SiteModel site,
@@ -34,8 +37,8 @@ public record ServiceRouter(
             NodeSettings.Traefik settings) {
         boolean two = settings.httpEntryPoint().isPresent()
                 && settings.httpsEntryPoint().isPresent();
-        // A router with a rate limit is not split, since each further router would count requests for itself. A
-        // RateLayer tells these requests apart behind the limit.
+        // Do not split a rate-limited router for buffering or caching: Traefik would allow each part the full rate.
+        // RateLayer makes that split in child routers, behind one shared limit.
         boolean limited = service.site().access().rate().isPresent();
         return byHost(service, passed(site, planned), planned, rules).stream()
                 .flatMap(router -> limited ? Stream.of(router) : router.byRequest(service, planned))
@@ -69,7 +72,10 @@ public record ServiceRouter(
         return all;
     }
 
-    /** This router, split up where only some requests are buffered or marked for caches. */
+    /**
+     * Splits this router so that only possibly oversized requests pass the buffering middleware, and only static files
+     * the cache middleware. Returns it alone if the service needs neither.
+     */
     Stream<ServiceRouter> byRequest(Service service, TraefikRouters.OfService planned) {
         return bySize(service)
                 .flatMap(router -> service.cache().isPresent() && planned.cached()

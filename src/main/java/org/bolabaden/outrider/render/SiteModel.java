@@ -78,7 +78,10 @@ public record SiteModel(
             return pattern().isWild();
         }
 
-        /** The match with which an ACL of HAProxy compares a lower-case name with this host. */
+        /**
+         * Returns the part of an HAProxy ACL that matches this host in lower case: {@code -m str example.org}, or
+         * {@code -m reg} with a regular expression for a wildcard.
+         */
         public String match() {
             return wild() ? "-m reg " + Quoting.haproxy(pattern().regex()) : "-m str " + host;
         }
@@ -159,7 +162,10 @@ public record SiteModel(
                 Secrets.of(site, users));
     }
 
-    /** Whether HAProxy needs a reload for a new server: not every release takes such options over its socket. */
+    /**
+     * Returns true if adding a server needs a reload of HAProxy. That is so with a sticky cookie, HTTP/2 or other
+     * server options, which not every release accepts over its runtime socket.
+     */
     boolean hasFixedServers() {
         return !cookie.isEmpty() || http2 || !haproxy.options.isEmpty();
     }

@@ -48,13 +48,19 @@ public final class TemplateModelBuilder {
         this.settings = settings;
     }
 
-    /** The model of each template, with the logins that their files have now. The first one for HAProxy has the {@code global} section. */
+    /**
+     * Returns a function that builds a template's model from the plan and the present login files. Only the first
+     * HAProxy template gets the {@code global} section.
+     */
     public static Function<Template, TemplateModel> of(
             NodeSettings settings, String registryVersion, Plan plan, TraefikBeside traefik) {
         return of(settings, registryVersion, plan, traefik, new Kept());
     }
 
-    /** The models of the last plan. Files are compared every ten seconds, and mostly nothing has changed. */
+    /**
+     * Caches the template models of the last plan. The rendered files are checked every ten seconds, mostly with the
+     * same plan.
+     */
     static final class Kept {
         private final LastResult<Map<List<Object>, TemplateModel>> made = new LastResult<>();
     }
@@ -70,7 +76,7 @@ public final class TemplateModelBuilder {
         Map<List<Object>, TemplateModel> made =
                 kept.made.of(List.of(settings, registryVersion, plan, routers), ConcurrentHashMap::new);
         if (made.size() > settings.templates().size()) {
-            // More cached models than templates means that some were made from login files that have changed since.
+            // Empty the cache once it has more models than templates: some were made from outdated login files.
             made.clear();
         }
         return template -> {
@@ -301,14 +307,14 @@ public final class TemplateModelBuilder {
             return connection;
         }
         return switch (check) {
-            // A proxy's own check sends one request, to the traffic's address, with the traffic's TLS and no further
-            // headers. For any other check it only connects.
+            // Give the proxy a plain TCP check if its own HTTP check cannot do what is configured: another address,
+            // separate TLS settings, following redirects or extra headers.
             case Check.Http http
             when http.common().elsewhere()
                     || http.tls().isPresent()
                     || http.request().followRedirects()
                     || !http.request().headers().isEmpty() -> connection;
-            // A proxy's own check speaks HTTP/1.1, which an HTTP/2 server may not.
+            // Give the proxy a plain TCP check for HTTP/2 servers, which may not speak the HTTP/1.1 of its HTTP check.
             case Check.Http http when http.speaksHttp2() || service.wire().http2() -> connection;
             case Check.Http http ->
                 new CheckModel(

@@ -64,13 +64,13 @@ public record TraefikRouters(
         return new OfService(true, true, all.isEmpty(), guardsPaths ? ABOVE_LABELS : 0, List.of(), all);
     }
 
-    /** Which router takes the hosts that match a service's patterns. */
+    /** Which Traefik router serves a service's wildcard hosts, such as {@code *.example.org}. */
     public enum Patterns {
-        /** The patterns get a router of their own, below every router that names a host. */
+        /** The wildcard hosts get their own router, with a lower priority than any router for an exact host. */
         OWN_ROUTER,
-        /** The patterns share the router of the service's names, which then has their low priority too. */
+        /** The wildcard hosts and the exact hosts share one router, which has the low priority of wildcards. */
         WITH_NAMES,
-        /** The patterns get no router, so their hosts are not served. */
+        /** The wildcard hosts get no router, and are not served. */
         REFUSED
     }
 
@@ -101,7 +101,10 @@ public record TraefikRouters(
             middlewares = List.copyOf(middlewares);
         }
 
-        /** Creates a plan without TLS options of the entry point, and with a separate router for patterns. */
+        /**
+         * Creates the router plan of a service with the defaults: no TLS options copied from the entry point, and a
+         * separate router for wildcard hosts.
+         */
         public OfService(
                 boolean open,
                 boolean direct,
@@ -112,12 +115,12 @@ public record TraefikRouters(
             this(open, direct, cached, priority, except, middlewares, "", Patterns.OWN_ROUTER);
         }
 
-        /** The rule of the routers at these hosts. */
+        /** Returns the Traefik rule that matches any of these hosts, minus the requests left to other routers. */
         public String rule(List<String> hosts) {
             return rule(hosts.stream().map(host -> "Host(`" + host + "`)").collect(Collectors.joining(" || ")));
         }
 
-        /** Returns that rule without the requests that the service's routers must leave to others. */
+        /** Returns the given Traefik rule, narrowed to exclude the requests that are left to other routers. */
         public String rule(String all) {
             return except.isEmpty()
                     ? all
@@ -125,7 +128,7 @@ public record TraefikRouters(
                             + except.stream().map(rule -> " && !(" + rule + ")").collect(Collectors.joining());
         }
 
-        /** Returns a copy with these TLS options and that router for the service's patterns. */
+        /** Returns a copy with the given TLS options and the given choice of router for wildcard hosts. */
         public OfService with(String options, Patterns way) {
             return new OfService(open, direct, cached, priority, except, middlewares, options, way);
         }

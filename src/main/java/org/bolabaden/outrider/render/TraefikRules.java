@@ -12,10 +12,11 @@ import org.bolabaden.outrider.registry.Section;
 import org.bolabaden.outrider.registry.Service;
 
 /**
- * The rules of Traefik's routers for services that share hosts. Pure.
+ * Builds the rules of Traefik's routers for services that share hosts. Pure.
  *
- * <p>Each rule excludes the requests of closer claims, so that no priority has to say which of them is first. And where
- * Traefik drops a router for a middleware that it lacks, its requests do not fall to a service that asks for no login.
+ * <p>Each rule excludes the more specific hosts and paths of other services: the rule for {@code example.org} excludes
+ * another service's {@code example.org/admin}. So no priority has to order them. And if Traefik drops a router because
+ * a middleware is missing, its requests do not fall through to a service without a login.
  */
 public final class TraefikRules {
     // Both forms of a slash are matched: Traefik leaves an encoded slash as it is, but many backends decode it.
@@ -29,7 +30,7 @@ public final class TraefikRules {
      */
     private final List<HostClaim> beforePatterns = new ArrayList<>();
 
-    /** Indexes the hosts and paths that these services claim. */
+    /** Indexes the hosts and paths that the HTTP services serve, leaving out discovered services. */
     public TraefikRules(Collection<Service> services) {
         for (Service service : services) {
             if (service.section() == Section.HTTP && service.route().isEmpty()) {
@@ -49,14 +50,17 @@ public final class TraefikRules {
         }
     }
 
-    /** Returns true if the service's names and patterns need one router, because Traefik counts requests for each router. */
+    /**
+     * Returns true if the service's exact and wildcard hosts must share one router for the sake of its rate limit,
+     * which Traefik counts separately for each router.
+     */
     public static boolean sharesOneRate(Service service) {
         return service.site().access().rate().isPresent()
                 && service.site().reach().paths().isEmpty()
                 && service.hosts().stream().map(HostPattern::isWild).distinct().count() > 1;
     }
 
-    /** Returns true if one of the service's hosts has paths that are claimed separately. */
+    /** Returns true if one of the service's hosts is routed by path, for this service or another. */
     boolean sharesAHost(Service service) {
         return !withPaths.isEmpty() && service.hosts().stream().anyMatch(withPaths::containsKey);
     }
@@ -124,8 +128,8 @@ public final class TraefikRules {
     }
 
     /**
-     * Returns the rule for the requests of that host that another claim takes. A guarded path is matched in every
-     * spelling that a backend may read as that path.
+     * Returns a Traefik rule for the requests to {@code host} that belong to the host and path of {@code other}. A
+     * guarded path is matched in every spelling that a backend may read as that path.
      */
     private static String taken(HostClaim other, HostPattern host) {
         if (other.path().isEmpty()) {

@@ -33,7 +33,7 @@ final class ValidateCommands {
     private final ValidateCommand validation;
     private final Runnable lateVerdict;
     private final Map<Path, ValidateRun> postponed = new LinkedHashMap<>();
-    // A round does not wait for the outputs whose validate command was slow the last time.
+    // The output files whose validate command was slow the last time. A rendering does not wait for these.
     private final Set<Path> slow = ConcurrentHashMap.newKeySet();
 
     /**
@@ -70,27 +70,30 @@ final class ValidateCommands {
         try {
             CompletableFuture.allOf(verdicts).get(ROUND_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException ignored) {
-            // The caller sees in each result whether it is missing or has failed.
+            // Nothing to do here: the caller checks each validate command for being unfinished or failed.
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Leaves a running validate command to a later round. Its candidate's file stays for the command. */
+    /**
+     * Postpones a validate command that is still running, so that a later rendering uses its result. The temporary file
+     * that it checks is kept.
+     */
     void adjourn(ValidateRun run) {
         postponed.put(run.output(), run);
         var _ = run.verdict().whenComplete((found, fault) -> lateVerdict.run());
     }
 
     /**
-     * Returns true if this template's output waits for its validate command, or for the round after that command's end.
+     * Returns true if the template has a postponed validate command that still runs, or whose result is not used yet.
      */
     boolean pending(Template template) {
         ValidateRun run = postponed.get(template.output());
         return run != null && run.template().equals(template);
     }
 
-    /** Removes and returns the postponed commands that have their result. */
+    /** Removes and returns the postponed validate commands that have finished. */
     List<ValidateRun> resumed() {
         List<ValidateRun> ended = new ArrayList<>();
         for (ValidateRun run : List.copyOf(postponed.values())) {
@@ -102,7 +105,10 @@ final class ValidateCommands {
         return ended;
     }
 
-    /** Drops the postponed commands of all other templates, whose candidates are no longer wanted. */
+    /**
+     * Forgets the postponed validate commands of templates that are not in the list, and deletes the temporary files
+     * that they check.
+     */
     void retain(List<Template> templates) {
         Set<Template> wanted = Set.copyOf(templates);
         for (ValidateRun run : List.copyOf(postponed.values())) {
@@ -121,7 +127,7 @@ final class ValidateCommands {
                             .toArray(CompletableFuture<?>[]::new))
                     .join();
         } catch (CompletionException fault) {
-            // The round that takes up the command's result reports its failure.
+            // Ignored here: the rendering that later uses the validate command's result reports the failure.
         }
     }
 

@@ -4,13 +4,13 @@ import java.util.Optional;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
- * An output whose file is as rendered, so that its proxy may read it.
+ * A proxy's configuration file that holds the rendered text on disk, so that the proxy may load it.
  *
  * @param rendered the file's text
- * @param before the output's record before this round
+ * @param before what was recorded about the file before this rendering
  * @param after its record now, apart from the result of the reload
  * @param replaced the file's previous content; empty if there was none or nothing was written
- * @param now true if the file was written in this round
+ * @param now true if this rendering wrote the file
  */
 record WrittenOutput(
         RenderedOutput rendered, OutputRecord before, OutputRecord after, Optional<FileContent> replaced, boolean now) {

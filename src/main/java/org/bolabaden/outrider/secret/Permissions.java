@@ -55,7 +55,7 @@ public record Permissions(Path path, String owner, String group, int groupId, in
         try {
             directories.addAll(parents(written.toRealPath()));
         } catch (IOException notThere) {
-            // A path that does not exist has only the directories of its written form.
+            // Links in a missing path cannot be resolved, so use only the parent directories as written.
         }
         return directories.stream().flatMap(directory -> of(directory).stream()).toList();
     }

@@ -23,7 +23,8 @@ record CutOffWatch(ReplicaAcks acks, MajorityContact sentinels, boolean healthy,
     // The time that the Sentinels have to answer; longer than a round trip within a continent. With 300 ms, a cut still
     // lost at least half as many writes as without Outrider.
     private static final Duration ANSWER = Duration.ofMillis(150);
-    // The limit allows for the 1.2 s that can pass between two questions to a Sentinel.
+    // How long Sentinels and replicas must both be silent before this node counts as cut off, if one of the two had
+    // failed earlier. It allows for the 1.2 s that can pass between two queries to a Sentinel.
     private static final Duration PATIENT = Duration.ofMillis(1_700);
     private static final Duration URGENT = Duration.ofSeconds(1);
 
@@ -38,7 +39,10 @@ record CutOffWatch(ReplicaAcks acks, MajorityContact sentinels, boolean healthy,
         return new CutOffWatch(ReplicaAcks.NONE, MajorityContact.at(now), false, Optional.empty());
     }
 
-    /** Forgets all timestamps after the clock was set or this process was paused. An ongoing cut is kept. */
+    /**
+     * Restarts all timing after the clock was set or this process was paused. A node that counts as cut off with the
+     * primary still does.
+     */
     CutOffWatch resumed(Instant now) {
         return new CutOffWatch(
                 ReplicaAcks.NONE, MajorityContact.at(now), false, cut.map(old -> new Cut(now, old.written())));
@@ -82,7 +86,10 @@ record CutOffWatch(ReplicaAcks acks, MajorityContact sentinels, boolean healthy,
                 together || lasting ? Optional.of(new Cut(asked, offsets.written())) : Optional.empty());
     }
 
-    /** Records that the Sentinels confirm the primary. This ends a cut if they have answered since it began. */
+    /**
+     * Records that the Sentinels confirm the primary. This node no longer counts as cut off if they have answered since
+     * the network cut began.
+     */
     CutOffWatch upheld() {
         return cut.filter(present -> sentinels.last().isAfter(present.since())).isPresent()
                 ? new CutOffWatch(acks, sentinels, false, Optional.empty())

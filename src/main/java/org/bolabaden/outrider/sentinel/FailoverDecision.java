@@ -19,6 +19,6 @@ sealed interface FailoverDecision {
      */
     record Offer(Endpoint primary, Epoch epoch, boolean byVotes, String reason) implements FailoverDecision {}
 
-    /** The previous primary is stale since this epoch, and no other server can be offered yet. */
+    /** The decision to use no primary: the old one was replaced at this epoch, and no new one is proven yet. */
     record Depose(Epoch epoch, String reason) implements FailoverDecision {}
 }

@@ -151,7 +151,8 @@ record FailoverHistory(List<Failover> past, Optional<Failover> current) {
     }
 
     private static boolean over(Failover one, Instant now) {
-        // An offer without a previous primary was no failover, so the next failover may begin at any time.
+        // A failover is over once it is abandoned, or its new primary has been in use for a while. Choosing the first
+        // primary was no real failover, and is over at once.
         return one.at(Kind.ABANDONED).isPresent()
                 || one.at(Kind.OFFERED)
                         .filter(offered ->

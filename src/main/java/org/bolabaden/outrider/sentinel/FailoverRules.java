@@ -71,8 +71,8 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
         if (standing.is(named.address())) {
             return confirmed(named);
         }
-        // After the epochs began again, a Sentinel that was away brings back the old primary with its old, higher
-        // epoch.
+        // A higher epoch does not count as later if this server was already replaced with that epoch. After epochs
+        // restart from 0, a Sentinel that was away may still name the old primary with its old, higher epoch.
         boolean later = named.epoch().after(standing.epoch())
                 && !named.epoch().equals(standing.stale().get(named.address()));
         boolean vacant = standing.primary().isEmpty() && !standing.epoch().after(named.epoch());
@@ -94,8 +94,8 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
     }
 
     private FailoverDecision confirmed(Named named) {
-        // Reinstalled Sentinels count epochs from 0 again. Taking over their epoch keeps the primary, and their next
-        // failover is not missed.
+        // Adopt a lower epoch only if all Sentinels agree on it, as after a reinstall, when they count from 0 again.
+        // With the old, higher epoch we would ignore their next failover.
         if (standing.epoch().after(named.epoch()) && !situation.unanimous(named)) {
             return new FailoverDecision.Keep("named at epoch " + named.epoch() + ", offered at " + standing.epoch());
         }
@@ -113,7 +113,8 @@ record FailoverRules(FailoverInput situation, CurrentPrimary standing, Set<Endpo
     }
 
     /**
-     * Returns true if one epoch had two failovers: we followed the votes for one, and the Sentinels adopted the other.
+     * Returns true if the primary that we chose from the Sentinels' votes lost to another failover of the same epoch:
+     * the majority names another server at that epoch, and ours does not report the role master.
      */
     private boolean overruled(Named named) {
         return standing.byVotes()

@@ -15,8 +15,8 @@ import org.bolabaden.outrider.sentinel.FailoverInput.Named;
  * data is lost by then.
  */
 record ManualPromotion(FailoverInput situation, Named named) {
-    // Sentinels exchange their configuration every 2 s, so by then a Sentinel with a later one has corrected the
-    // others.
+    // How long all Sentinels must name a manually promoted server before it is accepted. They exchange their
+    // configuration every 2 s, so by then one with a later configuration has corrected the others.
     private static final Duration AGREED = Duration.ofSeconds(2);
 
     /** Returns why the server that the Sentinels name cannot become the primary, or empty if it can. */

@@ -174,7 +174,8 @@ record MasterTracker(
 
     private CutOffWatch watched(SentinelUpdate signal, FailoverInput input, FailoverDecision next) {
         Instant now = input.now();
-        // A service with one backend has no replica that the others could promote.
+        // Reset the detection of network cuts for a new primary. Keep it off for a service with one backend, which has
+        // no replica that could be promoted during a cut.
         if (next instanceof FailoverDecision.Offer || followed.listed().size() < 2) {
             return CutOffWatch.begin(now);
         }

@@ -33,7 +33,10 @@ final class OrderedSignals {
         this.out = out;
     }
 
-    /** Returns the Sentinel that the service's tracker has heard and not lost since. */
+    /**
+     * Returns the id of the Sentinel whose view was passed to the service's tracker; empty if none was, or if the
+     * connection was lost since.
+     */
     Optional<SentinelId> shown() {
         return shown;
     }
@@ -77,7 +80,10 @@ final class OrderedSignals {
         settled();
     }
 
-    /** Retries a report of a lost Sentinel that found the buffer full. Returns true if none is pending any more. */
+    /**
+     * Resends the signal that a Sentinel's connection was lost, if a full buffer refused it earlier. Returns true if no
+     * such signal is left to send.
+     */
     boolean settled() {
         if (pendingLoss.filter(out).isPresent()) {
             pendingLoss = Optional.empty();

@@ -36,7 +36,8 @@ import org.bolabaden.outrider.registry.Endpoint;
  * instance for one move.
  */
 final class PrimaryMove {
-    // A former primary that was restarted says master for ten seconds, and is then synchronised.
+    // How long to wait for all replicas to connect. A restarted former primary reports the role master for ten seconds,
+    // and must then synchronise.
     private static final Duration LONGEST_CONNECTING = Duration.ofSeconds(20);
     // The wait is short, because Sentinels take a primary that is paused for down-after-milliseconds for dead.
     private static final Duration LONGEST_CATCHING_UP = Duration.ofSeconds(1);
@@ -209,7 +210,8 @@ final class PrimaryMove {
         if (!paused) {
             return;
         }
-        // The pause must last until the old primary is a replica, or the writes held back would be acknowledged.
+        // Clear the flag so that no CLIENT UNPAUSE is sent if REPLICAOF fails. While the old primary is not a replica,
+        // it would acknowledge the paused writes, which would be lost.
         paused = false;
         try {
             String host = use(next, link -> Future.succeededFuture(link.remoteAddress()));

@@ -286,9 +286,9 @@ public final class PrimaryStage implements Stage {
     }
 
     /**
-     * Returns true if no Sentinel or Redis server has reported on the service lately, so that its timeouts need a
-     * timer's tick. Other services get none: on a busy machine a tick can overtake a report, which looks like a clock
-     * that was set back and restarts each wait for a silent server.
+     * Returns true if no Sentinel or Redis server has reported on the service lately. Only such a service is sent timer
+     * ticks to advance its timeouts. For others a tick could overtake a report on a busy machine, which would look like
+     * a clock that was set back and restart the timeouts.
      */
     private boolean isQuiet(ServiceName service) {
         Long last = heardAt.get(service);

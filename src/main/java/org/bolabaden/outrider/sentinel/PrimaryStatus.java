@@ -101,7 +101,7 @@ public record PrimaryStatus(
     }
 
     private static OfSentinel sentinel(ConnectionStatus reach, Optional<Sentinel> known) {
-        // A Sentinel that is reached at two addresses counts as heard at only one of them.
+        // If one Sentinel is reached at two addresses, show its view only at the address that the tracker uses.
         Optional<Sentinel> heard = known.filter(one -> one.address().equals(reach.address()));
         return new OfSentinel(
                 reach.address(),

@@ -115,7 +115,10 @@ public final class PrimaryTracker {
 
     /** One service's detector before and after a signal. */
     public record Step(PrimaryDetector before, PrimaryDetector after) {
-        /** Returns true if the decision, the primary or the urgency changed, so that the stage must act. */
+        /**
+         * Returns true if the signal changed something to act on: the saved decision, the primary in use, or whether
+         * the servers need fast polling.
+         */
         public boolean matters() {
             return !before.standing().equals(after.standing())
                     || before.urgent() != after.urgent()

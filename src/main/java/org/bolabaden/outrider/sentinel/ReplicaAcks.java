@@ -23,10 +23,12 @@ record ReplicaAcks(
         Instant asked) {
     static final ReplicaAcks NONE = new ReplicaAcks(-1, Optional.empty(), Optional.empty(), 0, Instant.EPOCH);
 
-    // The primary is asked every 200 ms, so the fifth answer after an acknowledgement normally shows the next one.
+    // After this wait, the replicas' next acknowledgement counts as overdue. They acknowledge once a second and the
+    // primary is polled every 200 ms, so the fifth poll normally shows it.
     private static final Duration DUE = Duration.ofMillis(900);
-    // This many answers to ROLE must show that the replicas' acknowledgement is overdue. The primary is asked every 25
-    // ms only once the Sentinels have been asked too, so a busy machine that asks them late also decides late.
+    // How many further ROLE answers must confirm that the replicas' acknowledgement is overdue. Counting answers
+    // protects a busy machine: fast polling (25 ms) starts only once the Sentinels are queried too, so if that query is
+    // late, so is the conclusion that this node is cut off.
     private static final int ENOUGH = 5;
 
     ReplicaAcks after(RedisRole.Offsets offsets, Instant at) {

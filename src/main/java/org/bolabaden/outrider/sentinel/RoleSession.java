@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoleSession {
     private static final Duration CALM = Duration.ofSeconds(1);
-    // The offered primary is asked this often; once cut off, it takes writes for up to this much longer (CutOffWatch).
+    // The interval of ROLE requests to the primary in use. It adds to the time that CutOffWatch needs to notice a
+    // network cut, during which the primary still takes writes.
     private static final Duration OFFERED = Duration.ofMillis(200);
     private static final Duration URGENT = Duration.ofMillis(25);
     private static final Duration ANSWER = Duration.ofMillis(500);
@@ -70,7 +71,7 @@ final class RoleSession {
             questions = null;
         }
         offered = primary;
-        // A running timer stands for a later question or connection attempt, which is brought forward.
+        // If a timer is waiting for the next ROLE request or connection attempt, make that attempt or request now.
         if (sooner && timer >= 0) {
             wake(Duration.ZERO);
         }

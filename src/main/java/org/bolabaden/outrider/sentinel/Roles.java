@@ -19,7 +19,8 @@ import org.bolabaden.outrider.registry.Endpoint;
 record Roles(Map<Endpoint, Answer> answers, Instant listening, Instant at) {
     // Several threads take the signals' times, so a step back this small does not mean that the clock was set.
     private static final Duration OUT_OF_ORDER = Duration.ofMillis(10);
-    // A longer gap between signals is a break, since a signal normally arrives at least every second.
+    // A longer gap between signals is taken for a clock jump or a pause of this process, since a signal normally
+    // arrives at least every second.
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
     // An answer is fresh for this long, since each backend is asked at least once a second.
     private static final Duration FRESH = Duration.ofMillis(1_500);
@@ -92,12 +93,12 @@ record Roles(Map<Endpoint, Answer> answers, Instant listening, Instant at) {
         return new Roles(next, listening, news.at());
     }
 
-    /** What the backend said last, however long ago. */
+    /** Returns the backend's last answer to ROLE, however old it is. */
     Optional<RedisRole> last(Endpoint backend) {
         return Optional.ofNullable(answers.get(backend)).map(Answer::role);
     }
 
-    /** What the backend said a moment ago. */
+    /** Returns the backend's last answer to ROLE; empty if there is none from the last 1.5 s. */
     Optional<RedisRole> fresh(Endpoint backend) {
         return Optional.ofNullable(answers.get(backend))
                 .filter(answer -> !answer.asked().isBefore(at.minus(FRESH)))

@@ -59,7 +59,8 @@ record SentinelQuorum(
                 .filter(entry -> places.contains(entry.getValue().address()))
                 .toList();
         witnesses.forEach(entry -> known.put(entry.getValue().address(), entry.getKey()));
-        // Two names of one Sentinel count once; otherwise more than half of the names might never be reached.
+        // Half the number of configured Sentinels. One that is configured under two addresses counts once, or a
+        // majority might be impossible.
         int half = (Set.copyOf(known.values()).size() + places.size() - known.size()) / 2;
         Set<SentinelId> named = moreThan(half, witnesses, SentinelQuorum::knownTo, before.named());
         Set<Report> reported = moreThan(half, witnesses, SentinelQuorum::reports, before.reported());

@@ -129,7 +129,7 @@ final class SentinelSet {
         publishStatus();
     }
 
-    /** Schedules another pass, which closes the sessions that are still unwanted by then. */
+    /** Schedules another review of the Sentinel connections, which closes those that are still unneeded by then. */
     private void later() {
         if (!looksAgain) {
             looksAgain = true;
@@ -261,7 +261,7 @@ final class SentinelSet {
         member.silent.remove(service);
         member.unresolved.remove(service);
         if (!known.equals(member.others.put(service, known))) {
-            // The Sentinels that this one knows decide which others we connect to.
+            // This Sentinel's list of other Sentinels has changed, so work out again which ones to connect to.
             dialer.vertx().runOnContext(later -> arrange());
         }
         return relay.viewed(clock.instant(), id.get(), about.canonical(view, names), known);

@@ -24,8 +24,8 @@ import org.jboss.logging.Logger;
  * backends that fail users' requests.
  */
 final class HaproxyFeedback implements Stage {
-    // HAProxy answers in a fraction of a millisecond, and a missing one fails at once. A slower one is left to the
-    // applier.
+    // The timeout for reading HAProxy's state at the start. It normally answers, or fails, within a millisecond. If it
+    // is slower, the stage that applies plans to HAProxy reads the state later.
     private static final Duration DEADLINE = Duration.ofMillis(250);
     private static final Logger LOG = Logger.getLogger(HaproxyFeedback.class);
 
@@ -56,7 +56,7 @@ final class HaproxyFeedback implements Stage {
         try {
             adopt(ActualState.read(new RuntimeSocket(socket, DEADLINE)));
         } catch (IOException notThere) {
-            // The applier reports a missing HAProxy, and reads its state when it comes.
+            // The stage that applies plans to HAProxy reports its absence, and reads its state once it runs.
             LOG.debug("HAProxy does not answer at the start", notThere);
         }
     }
@@ -73,18 +73,18 @@ final class HaproxyFeedback implements Stage {
     }
 
     /**
-     * Adopts the state of a HAProxy that started after Outrider. It took its servers from its file as ready, which the
-     * plans so far did not know.
+     * Takes over which servers are in use from a HAProxy that started after Outrider, and requests a new plan if
+     * needed. That HAProxy made the servers in its file ready, which earlier plans did not know.
      *
      * @return the number of the last plan that is outdated by this; 0 if none is
      */
     long onFirstSeen(ActualState found) {
-        // HAProxy may have started with a file that was being replaced, so the files are compared again.
+        // Check the rendered files again: HAProxy may have started with one that was just being replaced.
         stages.get().outputs().look();
         if (!adopt(found)) {
             return 0;
         }
-        // The number is read before the request for a new plan, so that the new plan has a later one.
+        // Read the latest plan's number before requesting a new plan, so that the new one does not count as outdated.
         long outdated = stages.get().planned().begun();
         stages.get().planner().replan();
         return outdated;

@@ -56,7 +56,7 @@ public final class Launch {
                     files.distribution().flatMap(DistributionSettings::git).isPresent();
             return pulledFirst ? Optional.empty() : Optional.of(files.load(settings));
         } catch (ConfigurationException mistakes) {
-            // The registry's stage meets the same mistakes when it reads again, and handles them.
+            // Not reported here: the registry stage then loads the files itself, and handles the same mistakes.
             return Optional.empty();
         }
     }

@@ -36,7 +36,7 @@ final class StageMetrics {
                 .toList();
     }
 
-    /** The meters whose series come and go. */
+    /** Registers and returns the metrics whose series appear and disappear at run time, such as one for each peer. */
     static SampledMeters sampled(Stages stages, TraefikMetrics traefik, OrderStage orders, MeterRegistry registry) {
         SampledMeters meters = new SampledMeters(registry);
         stages.primaries().metrics().register(meters);

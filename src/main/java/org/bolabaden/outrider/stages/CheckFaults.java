@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.bolabaden.outrider.overview.CheckFault;
 import org.bolabaden.outrider.probe.FailureReason;
 
-/** Tells which failed checks are no fault of a container. */
+/** Recognises health checks that failed for a reason outside the checked backend. */
 final class CheckFaults {
     private CheckFaults() {}
 

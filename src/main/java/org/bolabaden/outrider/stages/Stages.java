@@ -170,7 +170,7 @@ public record Stages(
         try {
             return haproxy.isPresent() ? haproxy.get().busy(drained()) : Map.of();
         } catch (IOException silent) {
-            // The applier reports that HAProxy does not answer.
+            // Only a debug line: the stage that applies plans to HAProxy already reports that it does not answer.
             LOG.debug("HAProxy did not say how busy it is", silent);
             return Map.of();
         }

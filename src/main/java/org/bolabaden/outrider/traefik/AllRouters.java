@@ -67,7 +67,7 @@ public final class AllRouters {
                             .values(),
                     took));
         } catch (IOException silent) {
-            // The poller reports the API's failure at its next reading.
+            // Not reported here: TraefikPoller reports a failing API at its next poll.
             return Optional.empty();
         }
     }

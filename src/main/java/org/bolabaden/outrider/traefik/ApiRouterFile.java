@@ -19,7 +19,10 @@ import org.bolabaden.outrider.render.Quoting;
 final class ApiRouterFile {
     static final String NAME = "outrider-api.yaml";
 
-    /** The protocol that these TLS options prefer. Traefik serves it as HTTP/1.1, and the handshake shows that it has read the file. */
+    /**
+     * The ALPN protocol that the TLS options of Outrider's API router prefer. A handshake that selects it shows that
+     * Traefik has loaded the router's file. Traefik still speaks HTTP/1.1 on the connection.
+     */
     static final String ALPN = "http/1.0";
 
     /**

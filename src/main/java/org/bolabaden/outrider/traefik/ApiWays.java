@@ -25,8 +25,8 @@ record ApiWays(List<InetAddress> addresses, List<Way> direct) {
     private static final int MOST_SOURCES = 6;
 
     /**
-     * Lists the ways to Traefik's entry points. A second entry point is assumed only if the edge is at port 443: then
-     * it is at 80.
+     * Lists the local addresses at which to try Traefik's entry points: the port of {@code edge}, and also port 80 if
+     * that is 443.
      *
      * @param edge where visitors reach Traefik
      */
@@ -46,7 +46,8 @@ record ApiWays(List<InetAddress> addresses, List<Way> direct) {
     }
 
     /**
-     * Returns the ways to an entry point from this machine's other addresses, one of which an address list may let in.
+     * Returns connections to try to the same entry point from this machine's other source addresses, since an IP allow
+     * list may admit one of them.
      */
     List<Way> fromOtherSources(Way way) {
         InetAddress target = way.entryPoint().getAddress();

@@ -12,9 +12,10 @@ final class CatchAlls {
     private CatchAlls() {}
 
     /**
-     * Returns true if the rule takes every request for a host that it cannot know.
+     * Returns true if the rule is a catch-all, judged by whether it matches sample requests for a made-up host.
      *
-     * @param last whether its router is meant to come last; then it is enough that it takes all hosts of a pattern, such as a domain's
+     * @param last whether its router is meant to come last; then it is enough that it takes all hosts of a pattern,
+     *     such as a domain's
      */
     static boolean isOne(Rule rule, boolean last) {
         return rule.takesUnnamedHosts()

@@ -8,11 +8,11 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.render.Quoting;
 
 /**
- * The routers by which each node gets its certificates by HTTP-01, whichever node the authority asks: in a file of their own beside the
- * one that is rendered.
+ * Writes outrider-acme.yaml: the Traefik routers that let a node pass an ACME HTTP-01 challenge, whichever node the
+ * certificate authority connects to.
  *
- * <p>The authority's question goes to Outrider, which asks all nodes. While Outrider is away, Traefik answers for its own challenges as
- * it does without these routers.
+ * <p>They send the challenge request to Outrider, which asks all nodes for the answer. While Outrider is down, Traefik
+ * answers its own challenges as it does without these routers.
  */
 public final class ChallengeRouters {
     /** The path at which a certificate authority fetches an HTTP-01 challenge. */
@@ -20,8 +20,8 @@ public final class ChallengeRouters {
     /** The header that marks Outrider's own challenge requests, so that Traefik does not send them back to Outrider. */
     public static final String HEADER = "X-Outrider-Challenge";
     /**
-     * The value of {@link #HEADER} that leads to Traefik's own challenges. Any other value leads to the router that has
-     * the host.
+     * The value of {@link #HEADER} that sends a challenge request to Traefik's built-in ACME handler. With any other
+     * value, the request goes to the host's usual router.
      */
     public static final String OF_TRAEFIK = "traefik";
     /** The path at which Traefik checks Outrider's health. */

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  */
 final class ChangedPart {
     private static final String INDENT = "    ";
-    // Limits the removed definitions, because the whole file is searched for the name of each.
+    // If more definitions than this were removed, the whole file is checked instead of its changed part, since each
+    // removed name costs a search of the file.
     private static final int MOST_REMOVED = 50;
 
     private ChangedPart() {}

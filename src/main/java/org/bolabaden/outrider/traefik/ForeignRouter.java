@@ -18,7 +18,10 @@ import org.bolabaden.outrider.traefik.model.Rule;
  */
 record ForeignRouter(
         String name, String text, Rule rule, List<String> middlewares, boolean ownTls, int priority, boolean present) {
-    /** Begins an entry of {@code middlewares} that stands for a key which Outrider does not know. It guards, like an undefined middleware. */
+    /**
+     * The prefix of a placeholder in {@code middlewares} for a Traefik configuration key that Outrider does not know.
+     * Like an undefined middleware, the placeholder counts as a guard.
+     */
     static final String UNKNOWN_KEY = "?key ";
 
     ForeignRouter {

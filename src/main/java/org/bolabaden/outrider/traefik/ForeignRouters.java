@@ -124,8 +124,8 @@ final class ForeignRouters {
     }
 
     /**
-     * Returns true if visitors could bypass this entry point's middleware through Outrider's routers. That is so if
-     * these listen at an entry point that lacks the middleware, and at which the user's router does not listen.
+     * Returns true if Outrider's routers would let visitors bypass a middleware that the user's router gets from its
+     * entry point. They would if they listen at an entry point that has neither that middleware nor that router.
      */
     private boolean isBypassedByOurs(Step step, Router root) {
         return ours.stream()
@@ -135,7 +135,10 @@ final class ForeignRouters {
                         entryPoint.middlewares().stream().map(root::qualify).noneMatch(step.listedAs()::equals));
     }
 
-    /** Behind a parent that rewrites paths, a child's rule says nothing about the path that the client sent, and is left out. */
+    /**
+     * Joins the rules of a chain of parent and child routers with {@code &&}. It stops after a router that rewrites
+     * paths, since later rules say nothing about the path that the client sent.
+     */
     private static String rule(List<Router> routers, Passage passage) {
         List<String> rules = new ArrayList<>();
         for (Router router : routers) {

@@ -10,22 +10,31 @@ import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.render.Quoting;
 
 /**
- * The Traefik routers with which nodes test their connections to each other, in a file of their own beside the rendered
- * one.
+ * Writes the Traefik routers with which nodes test their connections to each other, in a file of their own.
  *
- * <p>They are TCP routers, because a login or an address list at the entry point would answer before any HTTP router. A
- * connection that {@code :hop:proof} takes is closed without an answer, and one that it does not take gets Traefik's
- * TLS answer. Each server name asks one question. No name leads to an application, and HAProxy takes the TLS
- * ClientHello that {@code :hop:listener} hands it for a bad request.
+ * <p>A node sends a TLS ClientHello with a special server name, one for each property to test. If the router
+ * {@code :hop:proof} matches, Traefik closes the connection, which means yes; a TLS answer means no. No name leads to
+ * an application: {@code :hop:listener} forwards to HAProxy, which takes the ClientHello for a bad request.
+ *
+ * <p>They are TCP routers, because a login or an address list at the entry point would answer before any HTTP router.
  */
 public final class HopRouters {
-    /** The server name whose connections Traefik closes at the entry points for visitors, and at no other. */
+    /**
+     * The TLS server name that tests whether an address is an entry point for visitors. Traefik closes the connection
+     * only if it is.
+     */
     public static final String DOOR = "door.outrider.invalid";
 
-    /** The server name whose connections Traefik closes if it sees them come from the address of a node. */
+    /**
+     * The TLS server name with which a node tests whether a peer's Traefik sees it come from a node's address. Traefik
+     * closes the connection if so.
+     */
     public static final String NODE = "node.outrider.invalid";
 
-    /** The server name whose connections Traefik closes if it sees them come from {@link #MADE_UP}. */
+    /**
+     * The TLS server name that tests whether Traefik trusts a PROXY header. The test claims the client address
+     * {@link #MADE_UP}, and Traefik closes the connection if it believes that.
+     */
     public static final String SOURCE = "source.outrider.invalid";
 
     /** The server name whose connections Traefik hands to this node's HAProxy. */

@@ -130,8 +130,8 @@ final class HttpCheck {
     }
 
     /**
-     * Returns true for the service of a host that labels once named and no container has now: visitors get 503. In any
-     * other service an empty list of servers is a mistake.
+     * Returns true if the load balancer is empty on purpose, to answer 503 for a discovered host whose containers are
+     * gone. In any other service an empty list of servers is a mistake.
      */
     private static boolean isHostWithoutContainer(Table balancer) {
         return balancer.get("servers").isPresent()

@@ -12,9 +12,11 @@ import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
- * Looks for the {@link HttpsDoor} of a Traefik that has certificates, while watcher.yaml names neither an entry point
- * nor a way to the API. It finds the API as discovery does. The user did not ask for that, so a failure is no fault,
- * and the answer counts only if it shows an HTTPS entry point that leaves TLS to its routers. Not thread-safe.
+ * Looks for a Traefik entry point for HTTPS that leaves TLS to its routers ({@link HttpsDoor}). Not thread-safe.
+ *
+ * <p>It runs if Traefik has certificates and watcher.yaml names neither an entry point nor the API's address. It
+ * searches for the API as discovery does. The user did not ask for that search, so a failure is not reported, and the
+ * API's answer is used only if it shows such an entry point.
  */
 final class HttpsDoorSearch {
     private final TraefikReader reader = new TraefikReader(new ApiHealth(event -> {}));

@@ -15,14 +15,15 @@ public final class OrderRouters {
     static final String NAME = "outrider-orders.yaml";
 
     private static final RouterFile FILE = new RouterFile(NAME);
-    // The priority of the order routers: above any that a label is likely to have, and within what Traefik allows on
-    // every machine.
+    // The priority of the routers for ACME challenges: above any that a label is likely to set, and within what Traefik
+    // allows on every machine.
     private static final int PRIORITY = 2_000_000_000;
 
     private OrderRouters() {}
 
     /**
-     * Writes the routers for the ordered names into Traefik's directory.
+     * Writes the Traefik routers that send HTTP-01 challenges to Outrider, for the host names whose certificates are
+     * being ordered.
      *
      * @param names valid host names
      * @param listener where Outrider answers challenges
@@ -31,16 +32,17 @@ public final class OrderRouters {
         FILE.write(settings.templates(), text(settings.traefik(), names, listener));
     }
 
-    /** Removes the file with the order routers, if it exists. */
+    /** Removes outrider-orders.yaml, the Traefik routers for the challenges of certificate orders, if it exists. */
     public static void remove(NodeSettings settings) throws IOException {
         FILE.remove(settings.templates());
     }
 
     /**
-     * Returns the file with two routers. The second is for an entry point that redirects everything to HTTPS. Neither
-     * names its hosts by {@code Host}: Traefik would drop the TLS options of a host's own router when another one has
-     * other options, and would ask its resolver for a certificate. A plain name in {@code HostRegexp} is read by both
-     * syntaxes of rules.
+     * Returns the YAML of two routers for ACME challenges: one for HTTP, and one for HTTPS in case HTTP is redirected.
+     *
+     * <p>Both use {@code HostRegexp} with plain names, which Traefik's old and new rule syntax both read. With
+     * {@code Host}, Traefik would drop the differing TLS options of the host's usual router, and would ask its resolver
+     * for a certificate.
      */
     private static String text(NodeSettings.Traefik traefik, Collection<String> names, Endpoint listener) {
         String hosts = names.stream().map(name -> "HostRegexp(`" + name + "`)").collect(Collectors.joining(" || "));

@@ -18,8 +18,8 @@ final class OwnWayToApi {
     // The pause after a refused request. A login or a ban list counts refusals, so they are not repeated every second.
     private static final Duration AFTER_REFUSAL = Duration.ofSeconds(15);
 
-    // A starting Traefik breaks off TLS handshakes for a few polls. After this many the router file is written anyway,
-    // since a Traefik that passes TLS through to a stopped container breaks them off for ever.
+    // After this many polls with an aborted TLS handshake, the file with Outrider's API router is written anyway. A
+    // starting Traefik aborts only a few, but one that passes TLS through to a stopped container aborts them all.
     private static final int STARTING_POLLS = 5;
 
     private final ApiKey key = ApiKey.random();
@@ -115,8 +115,9 @@ final class OwnWayToApi {
     }
 
     /**
-     * Returns the most telling of the failures. Another program may have port 80, so only the first entry point shows
-     * that Traefik runs.
+     * Picks the error to report when Traefik's API was reached at no entry point, and records whether Traefik ignores
+     * Outrider's API router. An HTTP refusal wins. Otherwise only the first entry point's error counts, since another
+     * program may have the second, port 80.
      */
     private IOException judge(List<IOException> failures, ApiWays ways, IntFunction<String> refused) {
         List<Integer> statuses =

@@ -149,9 +149,10 @@ public record PassedRouters(
     }
 
     /**
-     * Returns a router that answers 421. Its host is written as a pattern, since Traefik gives a name in {@code Host}
-     * to no TCP router. The rule names another host besides, since a rule without any takes the connections of
-     * {@code HostSNI(`*`)}.
+     * Returns the YAML of an HTTP router that answers 421 (Misdirected Request) for a passed-through host.
+     *
+     * <p>It matches the host by {@code HostRegexp}, since a name in {@code Host} would no longer reach any TCP router.
+     * It also has a dummy {@code Host}, since a rule without one takes the connections of {@code HostSNI(`*`)}.
      */
     private String router(Misdirected router) {
         return """

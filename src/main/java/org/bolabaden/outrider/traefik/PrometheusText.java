@@ -51,7 +51,7 @@ final class PrometheusText {
                         .ifPresent(to));
     }
 
-    /** The lines that begin with one of those names. Most lines are of other metrics. */
+    /** Returns the lines of a Prometheus metrics page that begin with one of the given metric names. */
     static List<String> lines(String text, Set<String> names) {
         List<String> lines = new ArrayList<>();
         String[] wanted = names.toArray(String[]::new);

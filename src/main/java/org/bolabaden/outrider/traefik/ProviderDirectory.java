@@ -41,7 +41,8 @@ record ProviderDirectory(List<ProvidedFile> files, boolean complete) {
         boolean complete = true;
         try {
             for (Path path : files(directory)) {
-                // The file with the certificates' keys defines nothing that another file can refer to.
+                // Skip the files about to be replaced, and Outrider's file of certificates and keys, which defines
+                // nothing that another file can refer to.
                 if (!outputs.contains(path) && !path.endsWith(CertificatePlaces.TRAEFIK_FILE)) {
                     complete &= add(path, files);
                 }

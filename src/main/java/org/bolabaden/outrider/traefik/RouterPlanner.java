@@ -83,7 +83,7 @@ final class RouterPlanner {
     }
 
     /**
-     * A message about a service's routers.
+     * A message for the operator about the Traefik routers planned for a service.
      *
      * @param held true if Outrider does not serve the service, or a part of it, for this reason
      */
@@ -209,8 +209,10 @@ final class RouterPlanner {
     }
 
     /**
-     * Returns true if Outrider must not serve the host beside this router: the router guards every path, has a
-     * condition and no open router beside it, or guards by a rule that cannot be excluded.
+     * Returns true if Outrider must leave the whole host to this router of the user's. That is so if the router guards
+     * every path, or is a guard whose rule Outrider cannot exclude from its own. It is also so if the router matches by
+     * a condition such as the client's address, unless it redirects or an unguarded router serves the whole host anyway
+     * ({@code open}).
      */
     private boolean guardsAll(ForeignRouter router, Reach reach, boolean open) {
         boolean guard = isGuard(router);
@@ -273,8 +275,8 @@ final class RouterPlanner {
     }
 
     /**
-     * Returns rules for the guarded hosts that the service's patterns match. The patterns would otherwise bypass a
-     * login whose container is stopped.
+     * Returns rules for the hosts to exclude from the service's wildcards because a router of the user's guards them. A
+     * wildcard would otherwise serve such a host without its login while its container is stopped.
      */
     private List<String> guardedWithin(Service service, Set<String> own) {
         List<String> guarded = service.hosts().stream()

@@ -30,7 +30,7 @@ record RouterRanking(
         Collection<ForeignRouter> taking,
         ExistingTraefik around,
         Consumer<Note> notes) {
-    // From this value on, the model clamps priorities and cannot compare them exactly.
+    // Priorities read from Traefik are capped at this value, so a router that has it may really rank higher.
     private static final int HUGE = Integer.MAX_VALUE / 2;
 
     /**
@@ -46,7 +46,10 @@ record RouterRanking(
         return isGuarded() && !service.site().reach().paths().isEmpty();
     }
 
-    /** Returns the rank of the service's routers, whose rule has that length. */
+    /**
+     * Chooses the priority of the service's routers among the user's. {@code length} is the length of their rule, which
+     * is Traefik's default priority.
+     */
     Rank rank(int length) {
         if (guardsPaths()) {
             present()
@@ -70,7 +73,8 @@ record RouterRanking(
                     first(present().filter(router -> router.priority() > priority))
                             .isEmpty());
         }
-        // A service that names paths comes before an unguarded router for the whole host.
+        // Rank below the user's routers. The exception: a service that is limited to paths does not give way to an
+        // unguarded router for the whole host.
         return first(present()
                         .filter(router ->
                                 service.site().reach().paths().isEmpty() || around.guards(router) || !takesAll(router)))

@@ -10,7 +10,10 @@ import org.bolabaden.outrider.render.TraefikRouters.Patterns;
 import org.bolabaden.outrider.render.TraefikRules;
 import org.bolabaden.outrider.traefik.RouterPlanner.Note;
 
-/** Decides which TLS options a service's routers have, and which router takes its patterns. Traefik finds options by exact names alone. */
+/**
+ * Decides which TLS options a service's routers have, and which router serves its wildcard hosts. The two are linked
+ * because Traefik looks up TLS options by exact host name only.
+ */
 record RouterTls(ExistingTraefik around, Consumer<Note> notes) {
     OfService complete(Service service, OfService planned) {
         Entrances entrances = around.entrances();

@@ -32,7 +32,7 @@ record ServiceChildren(Definitions definitions) {
                                     .ifPresent(name -> children.add(new Child(name, hasHealthCheck(parent))))));
         }
         service.table("failover").ifPresent(failover -> {
-            // A failover that goes by the errors of its first service needs no health check of that service.
+            // Traefik's failover service needs a health check on its main service, unless it switches on "errors".
             boolean byErrors = failover.table("errors").isPresent();
             failover.scalar("service").ifPresent(name -> children.add(new Child(name, !byErrors)));
             failover.scalar("fallback").ifPresent(name -> children.add(new Child(name, hasHealthCheck(failover))));

@@ -28,7 +28,8 @@ public final class TraefikApi {
     private static final ObjectMapper JSON = new ObjectMapper();
     static final String INTERNAL = "internal";
     static final String FILE = "file";
-    // These pages hold more routers than any Traefik has. A server that names further pages without end is not Traefik.
+    // The most pages to read of one API list. No real Traefik has that many, so this only stops a server that never
+    // ends its list.
     private static final int MOST_PAGES = 100;
     private static final int PER_PAGE = 1000;
     // The static settings come second in the support dump, before the routers, so only its beginning is read.

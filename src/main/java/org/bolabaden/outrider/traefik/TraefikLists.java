@@ -45,8 +45,8 @@ public final class TraefikLists {
     private final Map<String, Parsed> parsed = new HashMap<>();
     private final LastResult<Lists> few = new LastResult<>();
     /**
-     * The search words with which the routers were last listed; none if that listing is too large to repeat as a test
-     * for changes.
+     * The API's {@code search} values, such as {@code @docker}, with which the routers were last listed. These requests
+     * are repeated to detect changes; the set is empty if the listing is too large for that.
      */
     private Set<String> searches = Set.of();
 

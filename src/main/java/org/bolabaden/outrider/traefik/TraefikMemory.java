@@ -36,7 +36,10 @@ record TraefikMemory(
         guards = List.copyOf(guards);
     }
 
-    /** Reads the memory from the state directory; {@link #NOTHING} if the file cannot be read. */
+    /**
+     * Reads the saved facts about Traefik from traefik.json in the state directory; {@link #NOTHING} if it cannot be
+     * read.
+     */
     static TraefikMemory read(Path stateDirectory) {
         try {
             JsonNode kept = JsonFile.read(stateDirectory.resolve(NAME));

@@ -36,10 +36,11 @@ final class TraefikReader {
     }
 
     /**
-     * Reads the files, and the API if it is known where to look.
+     * Updates the snapshot of Traefik from the user's files, and from its API if there is an address to try.
      *
      * @param edge where visitors reach Traefik; present if the API may be searched for
-     * @param required false if the API is only hoped for beside the metrics: then it is no fault that it is not there
+     * @param required false if the API's address is only guessed from that of the metrics, so that a missing API is no
+     *     fault
      */
     void read(NodeSettings settings, Optional<URI> edge, boolean required) {
         TraefikConfig provided = files.read(settings.templates());

@@ -20,6 +20,6 @@ sealed interface Advice {
     /** Only a request to the container can tell its health. */
     record Ask() implements Advice {}
 
-    /** The container is dead, and a request would be slow to show that, or would be answered by a login. */
+    /** The container counts as dead without a check request, which would be slow to fail or be answered by a login. */
     record Dead(FailureReason why) implements Advice {}
 }

@@ -9,8 +9,8 @@ import java.time.Instant;
  * @param phase in milliseconds, different on each node
  */
 record Beat(int phase) {
-    // The probe engine may start a check up to 17 ms early. This margin keeps the next check from being due at the same
-    // shared instant again.
+    // The probe engine may start a check up to 17 ms before it is due. Without this margin, the next check would be
+    // scheduled for that same due time instead of one period later.
     private static final long EARLY_MILLIS = 20;
 
     /** Returns the time from the start of a check to the next instant at which all checks with that period are due. */

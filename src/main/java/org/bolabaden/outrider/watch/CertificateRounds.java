@@ -19,9 +19,9 @@ import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.ServiceName;
 
 /**
- * Watches the certificates of discovered names that get no requests from us, which would otherwise keep the certificate
- * of their first check. A handshake costs as much as thirty checks of an edge, so the names behind an edge take turns.
- * Not thread-safe.
+ * Notices changed certificates of discovered hosts whose check requests are skipped, for which Outrider would otherwise
+ * know only the first certificate. A TLS handshake costs as much as thirty checks of an edge, so the hosts behind one
+ * edge are examined in turn. Not thread-safe.
  */
 final class CertificateRounds {
     private static final ServiceName SERVICE = new ServiceName("certificate.outrider.invalid");
@@ -36,8 +36,8 @@ final class CertificateRounds {
     }
 
     /**
-     * Counts a passed check of the edge, and at times fetches one name's certificate. If it has changed, all names that
-     * had the old one are checked.
+     * Counts a passed check of a node's Traefik, and at every fifteenth fetches the certificate of the next host behind
+     * it. If that has changed, all hosts there with the old expiry date are checked again.
      */
     void passed(Endpoint edge, List<WatchedBackend> names, ProbeEngine engine) {
         long count = edgeChecks.merge(edge, 1L, Long::sum);

@@ -58,9 +58,9 @@ public final class ContainerWatch implements ProbeListener, Stage {
     private Map<NodeName, Set<String>> vouchedByNode = Map.of();
 
     /**
-     * Creates a watch without containers.
+     * Creates the watcher of discovered containers, which watches none yet.
      *
-     * @param judge takes the results of the registry's backends
+     * @param judge receives the backends' check results, both real and inferred
      * @param counts counts the checks that were really made
      */
     public ContainerWatch(DiscoveryStage discovery, HealthTracker health, ProbeListener judge, ProbeMetrics counts) {
@@ -72,10 +72,10 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     /**
-     * Wires the watch; call this before it starts.
+     * Connects this watcher to the probe engine, to discovery and to the peers' reports; call it before the start.
      *
-     * @param vouchedByPeers the routes that each other node vouches for
-     * @param onVouchedChange is run when the routes that this node vouches for have changed
+     * @param vouchedByPeers for each other node, the routes whose containers it reports as healthy
+     * @param onVouchedChange is run when the routes that this node reports as healthy have changed
      */
     public synchronized void connect(
             ProbeEngine checks, Supplier<Map<NodeName, Set<String>>> vouchedByPeers, Runnable onVouchedChange) {
@@ -86,7 +86,8 @@ public final class ContainerWatch implements ProbeListener, Stage {
     }
 
     /**
-     * Applies a new configuration. It must run after the probe engine's, which has to know a new name to check it soon.
+     * Applies a new configuration, and schedules early checks of the discovered backends that have had none. The probe
+     * engine must be configured first, so that it knows these backends.
      */
     @Override
     public synchronized void configure(Configuration running) {

@@ -15,7 +15,8 @@ final class KnownResults {
     private KnownResults() {}
 
     /**
-     * Returns what a check of the name would find now; empty if the check has to be made.
+     * Returns the result of a discovered backend's health check if it can be inferred without a request; empty if a
+     * real request is needed.
      *
      * @param doubted whether the check was requested outside the schedule, as after a visitor's error
      */
@@ -64,8 +65,8 @@ final class KnownResults {
     }
 
     /**
-     * Drops the result's time to first byte, so that twins are weighted by round trip alone; pages are requested too
-     * seldom. It counts as a pass if {@code passed} is true.
+     * Returns a copy of the check result without its time to first byte, and without its failure if {@code passed} is
+     * true. Twins are thus weighted by network round trip alone, since their pages are requested too seldom.
      */
     static ProbeResult byRoundTrip(ProbeResult result, boolean passed) {
         ProbeResult.Timings took = result.timings();

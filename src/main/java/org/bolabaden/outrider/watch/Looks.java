@@ -6,7 +6,10 @@ import org.bolabaden.outrider.discovery.WatchedBackend;
 import org.bolabaden.outrider.probe.ProbeEngine;
 import org.bolabaden.outrider.registry.NodeSettings;
 
-/** Brings checks of discovered names forward. Many checks are spread out, since each may need a TLS handshake. */
+/**
+ * Schedules early health checks of discovered backends. A large batch is spread over time, since each check may need a
+ * TLS handshake.
+ */
 record Looks(ProbeEngine engine, NodeSettings.HealthChecks settings) {
     private static final int FEW = 10;
     private static final Duration APART = Duration.ofMillis(20);
@@ -26,7 +29,10 @@ record Looks(ProbeEngine engine, NodeSettings.HealthChecks settings) {
         soon(names);
     }
 
-    /** Makes the names' checks due soon. The edge and port checks still decide whether a request is made. */
+    /**
+     * Makes the health checks of these discovered backends due soon. The request may still be skipped if the cheaper
+     * checks of the owner's Traefik and the container's ports tell the result.
+     */
     void soon(List<WatchedBackend> names) {
         if (!names.isEmpty()) {
             engine.within(names.stream().map(name -> name.backend().id()).toList(), spread(names.size()));

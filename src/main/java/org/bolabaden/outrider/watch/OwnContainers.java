@@ -43,8 +43,8 @@ final class OwnContainers {
     }
 
     /**
-     * Creates a port's check. It runs twice as often if a twin could take over, since other nodes need a moment to
-     * learn of a failure.
+     * Creates the TCP check of a local container's port. It runs twice as often if a twin could take over, since other
+     * nodes need a moment to learn of a failure.
      */
     private static Backend check(Endpoint port, List<WatchedBackend> behind) {
         Backend first = behind.getFirst().backend();
@@ -95,7 +95,8 @@ final class OwnContainers {
     boolean answered(WatchedBackend name, ProbeResult result) {
         change(name, sleep -> sleep.afterRequest(result));
         if (ports(name).isEmpty()) {
-            // Traefik lists no server for the container, so no port can show that the request has started it.
+            // Count the container as dead, not asleep: Traefik lists no server for it, so no port check could show that
+            // the request woke it.
             change(name, sleep -> sleep.step() == Sleep.Step.ANSWERED ? Sleep.DEAD : sleep);
         }
         return sleep(name).step() == Sleep.Step.ANSWERED;

@@ -8,9 +8,9 @@ import org.bolabaden.outrider.probe.ProbeResult;
 import org.bolabaden.outrider.registry.HostName;
 
 /**
- * What a node concludes about its own container without a request. Pure.
+ * Judges the health of a container on this node without sending it a request. Pure.
  *
- * @param ports the signs of the container's ports
+ * @param ports the recent results of the TCP checks of the container's ports
  */
 record OwnerRules(OwnContainer container, List<Sign> ports, Sleep sleep) {
     // What Traefik answers for a service without a healthy server.
@@ -31,15 +31,16 @@ record OwnerRules(OwnContainer container, List<Sign> ports, Sleep sleep) {
 
     private Advice closed() {
         if (!container.login()) {
-            // Traefik says 502 at once for a refused connection, but waits 30 s for a silent address.
+            // If all ports worked once and now time out, count the container as dead without a request, for which
+            // Traefik would wait 30 s. Otherwise send one: for a refused connection Traefik answers 502 at once.
             boolean silent = !ports.isEmpty()
                     && ports.stream()
                             .allMatch(port ->
                                     port.proven() && port.failures() > 1 && port.failedBy(Kind.CONNECT_TIMEOUT));
             return silent ? dead() : Advice.ASK;
         }
-        // A refusal counts only for an IP address, since a name may lead to another machine here than in Traefik's
-        // network.
+        // Trust a failed port check only if the port has worked before, or an IP address refused the connection. A host
+        // name may lead to another machine here than in Traefik's network.
         boolean byAddress = container.ports().stream().allMatch(port -> HostName.isAddress(port.host()));
         if (!ports.stream().allMatch(port -> port.proven() || (byAddress && port.failedBy(Kind.REFUSED)))) {
             return blind();

@@ -16,7 +16,8 @@ record Sign(Optional<ProbeResult> last, int failures, boolean proven) {
     static final Sign NONE = new Sign(Optional.empty(), 0, false);
 
     private static final int QUICK_FAILURES = 3;
-    // A name that never resolved is retried rarely: only Traefik's network may know it, and the name server is spared.
+    // The delay between checks of a host name that does not resolve and has never passed. It is long to spare the name
+    // server, since the name may exist only in Traefik's network.
     private static final Duration UNRESOLVED = Duration.ofMinutes(1);
 
     Sign after(ProbeResult result) {

@@ -6,12 +6,12 @@ import org.bolabaden.outrider.probe.FailureReason.Kind;
 import org.bolabaden.outrider.probe.ProbeResult;
 
 /**
- * Tells a container that sleeps from one that is dead, where a middleware may start it. Immutable and pure.
+ * Tells a sleeping container, which a middleware starts on demand, from a dead one. Immutable and pure.
  *
- * <p>Both have a closed port, so the name is asked once. A 2xx, or a request that is held, comes from the middleware:
- * the container sleeps, and its closed port is no sign from then on. Any other answer may be a login's, and the port is
- * tried again. If it is still closed, the container is dead. If it is open, the request has started it, or a restart
- * has ended by chance; so that must happen twice.
+ * <p>Both have a closed port, so one request is sent through Traefik. A 2xx, or no answer in time, comes from the
+ * middleware: the container sleeps, and its closed port no longer counts as a failure. Any other answer may be a
+ * login's, so the port is checked again. If it is still closed, the container is dead. If it is open, either the
+ * request woke the container or a restart ended by chance, so it counts as sleeping only after the second time.
  *
  * @param step how far the test of the presently closed port has come
  * @param wakings how often a request seemed to start the container
@@ -36,7 +36,10 @@ record Sleep(Step step, int wakings, Optional<Instant> answered) {
         return wakings >= CERTAIN;
     }
 
-    /** Returns the state after a request was sent while the container's port is closed. */
+    /**
+     * Returns a copy that records that a request was sent to find out whether a container with a closed port is asleep
+     * or dead.
+     */
     Sleep asked() {
         return step == Step.NOT_ASKED && !sleeps() ? new Sleep(Step.ASKED, wakings, Optional.empty()) : this;
     }
@@ -72,8 +75,8 @@ record Sleep(Step step, int wakings, Optional<Instant> answered) {
                     yield new Sleep(Step.NOT_ASKED, wakings + 1, Optional.empty());
                 }
                 boolean earlier = answered.filter(result.at()::isBefore).isPresent();
-                // A port check from before the answer is ignored only once, so that a clock that was set back cannot
-                // stall the test.
+                // The port is still closed, so the container is dead, unless this check is older than the answer to the
+                // wake-up request. That exception applies only once, so a clock that was set back cannot prolong it.
                 yield earlier ? new Sleep(Step.ANSWERED, wakings, Optional.empty()) : DEAD;
             }
         };

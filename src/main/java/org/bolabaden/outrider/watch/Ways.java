@@ -33,7 +33,7 @@ final class Ways {
     private final Map<Endpoint, Sign> signs = new HashMap<>();
     private Map<Endpoint, List<WatchedBackend>> names = Map.of();
 
-    /** Watches the edges of these names from now on, and returns the checks that this needs. */
+    /** Sets the discovered backends to watch, and returns one check for each Traefik through which they are reached. */
     Stream<Backend> follow(List<WatchedBackend> all) {
         names = all.stream()
                 .collect(Collectors.groupingBy(name -> name.backend().address()));
@@ -84,8 +84,9 @@ final class Ways {
     }
 
     /**
-     * Records the result of an edge's check, and returns the names to check. A single failure, perhaps a lost packet,
-     * counts only for names that have a twin.
+     * Records the result of a check of a node's Traefik, and returns the discovered backends behind it to check now.
+     * These are all of them after the second failure in a row and on recovery from that. After the first failure,
+     * perhaps a lost packet, they are only those with a twin.
      */
     List<WatchedBackend> seen(Endpoint edge, ProbeResult result) {
         Sign before = sign(edge);
@@ -101,9 +102,9 @@ final class Ways {
     }
 
     /**
-     * Combines what the owner reports of a container with the check of the owner's Traefik. The report counts while
-     * Traefik answers. If Traefik hangs, the container counts as dead without a request, whose timeout would look like
-     * a slow page.
+     * Returns the owner's report of a container if the owner's Traefik answers or the report says dead; otherwise it
+     * advises a check request. If that Traefik hangs, the container counts as dead without a request, whose timeout
+     * would look like a slow page.
      */
     Advice advice(Endpoint edge, Advice ofOwner) {
         Sign way = sign(edge);

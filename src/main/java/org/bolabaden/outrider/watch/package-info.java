@@ -1,10 +1,11 @@
 /**
- * Watches the discovered containers for which no check is written, without sending requests to the applications.
+ * Watches the discovered containers that have no configured health check, while sparing the applications check
+ * requests.
  *
- * <p>In come two separate signs for each container: whether the way to its node works ({@code Ways}), and what its
- * owner knows of it (on the owner {@code OwnContainers}, elsewhere the routes that the owner vouches for). While both
- * agree with the last check, that check's result is repeated and the name gets no request. When a sign changes, the
- * name is checked at once. Verdicts remain the work of {@code health}. A way or a port that has never answered takes no
+ * <p>It uses two cheaper sources for each container: whether its node's Traefik answers ({@code Ways}), and what its
+ * owner knows (from {@code OwnContainers} on the owner, from the owner's reports elsewhere). While both agree with the
+ * last real check, its result is repeated and no request is sent. When either changes, the container is checked at
+ * once. The package {@code health} still makes the verdicts. A Traefik or a port that has never answered takes no
  * container out.
  */
 @NullMarked

@@ -114,7 +114,10 @@ public final class ChainResolver {
                 .toList();
     }
 
-    /** Counts the chains that it opens, since chains that list each other several times grow exponentially. */
+    /**
+     * Expands chain middlewares into their parts. It counts the expansions to limit them, since chains that list each
+     * other several times grow exponentially.
+     */
     private static final class Flattening {
         private final Protocol protocol;
         private final Map<String, Middleware> defined;

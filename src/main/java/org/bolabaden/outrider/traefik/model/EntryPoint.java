@@ -66,7 +66,10 @@ public record EntryPoint(String name, KeyTree definition) implements Element {
         return definition.at("address").text().toLowerCase(Locale.ROOT).endsWith("/udp");
     }
 
-    /** Returns true if routers that name no entry point listen here, and not at those without this mark. */
+    /**
+     * Returns true if the entry point has Traefik's {@code asDefault}. Routers that name no entry point then listen
+     * only at those that have it.
+     */
     public boolean asDefault() {
         return definition.at("asDefault").exists();
     }

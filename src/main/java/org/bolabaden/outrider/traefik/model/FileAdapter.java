@@ -24,7 +24,10 @@ public final class FileAdapter {
     /** The name of Traefik's file provider. */
     public static final String PROVIDER = "file";
 
-    /** Stands for the middlewares of a router that could not be read. */
+    /**
+     * The name of a placeholder middleware for routers guessed from an unreadable file, whose real middlewares are
+     * unknown.
+     */
     public static final String UNSEEN = "?@" + PROVIDER;
 
     private static final Pattern RULE = Pattern.compile(
@@ -116,7 +119,10 @@ public final class FileAdapter {
         return unreadable(fileName, Stream.concat(written, templated).toList());
     }
 
-    /** The rule for a host such as {@code app.{{ env "DOMAIN" }}}, whatever the template puts in. */
+    /**
+     * Returns a {@code HostRegexp} rule for a host that contains Go template actions, such as
+     * {@code app.{{ env "DOMAIN" }}}. Each action matches any text.
+     */
     private static String anyValue(String host) {
         // A template action that is not closed may stand for all the text that follows it.
         return Stream.of(ACTION.matcher(host)

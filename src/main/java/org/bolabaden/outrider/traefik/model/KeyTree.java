@@ -43,7 +43,7 @@ public record KeyTree(JsonNode node) {
         return node.asText("");
     }
 
-    /** The texts of a list. */
+    /** Returns this value as a list of trimmed, non-empty strings. A single string is split at its commas. */
     public List<String> texts() {
         return (node.isArray() ? node.valueStream().map(JsonNode::asText) : Stream.of(text().split(",")))
                 .map(String::strip)
@@ -62,9 +62,9 @@ public record KeyTree(JsonNode node) {
     }
 
     /**
-     * The keys that are set, except the given ones.
+     * Returns the keys that are set in this mapping and are not among the known ones, ignoring case.
      *
-     * @param known separated by spaces
+     * @param known the keys to leave out, separated by spaces
      */
     public List<String> beyond(String known) {
         List<String> knownKeys = List.of(known.toLowerCase(Locale.ROOT).split(" "));

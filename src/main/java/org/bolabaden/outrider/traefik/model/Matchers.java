@@ -38,8 +38,8 @@ final class Matchers {
     }
 
     /**
-     * RE2/J never ends when it folds the case of some letters beyond ASCII. A pattern that is not compiled counts as a
-     * possible match.
+     * Returns false if the regular expression is too long or could hang RE2/J, which loops for ever when it folds the
+     * case of some non-ASCII letters. Such a pattern is not compiled, and counts as a possible match.
      */
     private static boolean isSafeToCompile(String pattern) {
         boolean beyondAscii = pattern.contains("\\x{") || pattern.chars().anyMatch(c -> c > 0x7f);

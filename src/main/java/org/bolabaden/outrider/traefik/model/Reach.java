@@ -11,7 +11,9 @@ public enum Reach {
     SOME,
     ALL;
 
-    /** The reach of two rules that must both match. */
+    /**
+     * Returns which of a host's requests the rule {@code a && b} matches, given this value for a and the other for b.
+     */
     public Reach and(Reach other) {
         if (this == NOTHING || other == NOTHING) {
             return NOTHING;
@@ -19,7 +21,9 @@ public enum Reach {
         return this == ALL ? other : other == ALL || this == other ? this : SOME;
     }
 
-    /** The reach of two rules of which one must match. */
+    /**
+     * Returns which of a host's requests the rule {@code a || b} matches, given this value for a and the other for b.
+     */
     public Reach or(Reach other) {
         if (this == ALL || other == ALL) {
             return ALL;

@@ -131,8 +131,8 @@ public sealed interface Rule {
     }
 
     /**
-     * Returns the rule's reach for an arbitrary host. It is more than nothing for a catch-all, or for a rule about
-     * paths alone.
+     * Returns which requests the rule matches for a host that it does not name. A catch-all, or a rule about paths
+     * alone, matches at least some.
      */
     default Reach reachOfAnyHost() {
         return reach("no-such-host.invalid");
@@ -158,7 +158,10 @@ public sealed interface Rule {
         return RulePaths.example(this, host);
     }
 
-    /** An HTTP rule that takes the same requests for a host that this one {@linkplain #mayTake may take}, and none for other hosts. */
+    /**
+     * Returns this HTTP rule narrowed to one host: it matches the same requests for that host, and none for others. The
+     * host must be one that this rule {@linkplain #mayTake may match}.
+     */
     default Rule restrictedTo(String host) {
         return new HostRestriction(host).of(this);
     }

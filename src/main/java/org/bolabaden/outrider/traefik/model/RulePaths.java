@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.traefik.model.Rule.Answer;
 
-/** Matches a rule against a host and a path, and finds a path that it takes. */
+/** Tests whether a Traefik router's rule matches a host and a path, and finds an example path that it matches. */
 final class RulePaths {
     private static final String UNUSED_PATH = "/no-such-path-of-anybody";
 
