@@ -52,7 +52,8 @@ sealed interface Suspicion {
     /**
      * The backend gets no requests while a twin is up.
      *
-     * @param byFrontPage true if Outrider's own request fails there, so that no visitor is needed to try it again
+     * @param byFrontPage true if the backend also fails Outrider's request for its front page. That request can then
+     *     show its recovery; otherwise only visitors' requests can
      */
     record Ejection(Instant since, int ejections, boolean byFrontPage, String evidence) implements Suspicion {
         private static final Duration FIRST_TERM = Duration.ofSeconds(10);

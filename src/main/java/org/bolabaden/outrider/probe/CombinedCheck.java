@@ -155,6 +155,6 @@ final class CombinedCheck extends TimedTask {
 
     @Override
     void abandon() {
-        // The scheduler abandons the members one by one, since only it knows where each is queued.
+        // The scheduler cancels each part of a combined check itself, since only it knows where the part is queued.
     }
 }

@@ -29,7 +29,7 @@ record Roles(Map<Endpoint, Answer> answers, Instant listening, Instant at) {
         answers = Map.copyOf(answers);
     }
 
-    /** An answer, and when its question was asked. */
+    /** A Redis server's answer to {@code ROLE}, and when that command was sent. */
     record Answer(RedisRole role, Instant asked) {
         private Answer shifted(Duration step) {
             return new Answer(role, asked.plus(step));
