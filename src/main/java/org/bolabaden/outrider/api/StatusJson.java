@@ -14,6 +14,7 @@ import org.bolabaden.outrider.health.Isolation;
 import org.bolabaden.outrider.health.Verdict;
 import org.bolabaden.outrider.observe.Version;
 import org.bolabaden.outrider.overview.Condition;
+import org.bolabaden.outrider.overview.Overview;
 import org.bolabaden.outrider.peers.Peer;
 import org.bolabaden.outrider.render.OutputStatus;
 import org.bolabaden.outrider.stages.Stages;
@@ -117,9 +118,8 @@ public final class StatusJson {
                 .toList();
         Collection<Peer> peers = stages.peers().fleet().members();
         HaproxyStatus haproxy = haproxy(stages);
-        boolean outage =
-                stages.noted().causes(Instant.now()).stream().anyMatch(cause -> cause.condition() == Condition.DOWN);
-        boolean ok = !outage
+        Overview overview = stages.overview();
+        boolean ok = overview.condition() != Condition.DOWN
                 && services.stream()
                         .filter(service -> service.backends().isEmpty()
                                 || !service.backends().stream().allMatch(StatusJson::isAbsent))
@@ -150,7 +150,7 @@ public final class StatusJson {
                 backends.stream()
                         .filter(backend -> !backend.up() && !isAbsent(backend))
                         .toList(),
-                Optional.of(OverviewJson.of(stages.overview())));
+                Optional.of(OverviewJson.of(overview)));
     }
 
     /** Returns whether the backend's node has no container for it now, which is not a fault. */

@@ -117,7 +117,8 @@ final class EdgeRouters {
 
     private Optional<EdgeRouter> router(ServicePlan plan, DiscoveredRoute route, RouteLeg leg) {
         List<ServerPlan> others = others(plan, leg);
-        Optional<Forwarding.Listener> listener = forwarding.listener().filter(any -> leg.way() != RouteLeg.Way.HEADERS);
+        Optional<Forwarding.Listener> listener =
+                forwarding.listener().filter(any -> leg.way() != RouteLeg.Way.HEADERS && !hasLostAllCopies(plan));
         List<EdgeRouter.Place> places = listener.map(
                         own -> List.of(new EdgeRouter.Place(written(own.url(), route.http2()), 1, "")))
                 .orElseGet(() -> places(others, route, leg));
@@ -173,6 +174,15 @@ final class EdgeRouters {
                 .filter(server -> leg.edges().containsKey(server.backend().node()))
                 .filter(server -> !server.caveats().contains(Caveat.FORBIDDEN))
                 .toList();
+    }
+
+    /**
+     * Returns true if this node had a container of the route, and no node has one now. Its router then gets no server,
+     * and answers 503. Former twins would otherwise pass a request to each other until the limit of hops refuses it.
+     */
+    private static boolean hasLostAllCopies(ServicePlan plan) {
+        return plan.service().hasLocal()
+                && plan.servers().stream().allMatch(server -> server.caveats().contains(Caveat.ABSENT));
     }
 
     /** Returns true if this node's container must get no visitors now, or there is none. */

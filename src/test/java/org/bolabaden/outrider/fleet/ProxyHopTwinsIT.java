@@ -145,6 +145,24 @@ class ProxyHopTwinsIT {
     }
 
     @Test
+    void aSiteWhoseTwinsHaveAllGoneAnswers503AtEveryNodeAndFailsStatus() {
+        List<FleetNode> twins = fleet.nodes().subList(0, 2);
+        twins.forEach(twin -> Sites.publish(twin, "lost"));
+        awaitServedBy("lost", "alder", "birch");
+
+        twins.forEach(twin -> twin.unlabel("lost"));
+        for (FleetNode node : fleet.nodes()) {
+            eventually(() -> assertThat(node.outrider().run("status").text()).contains("lost.example.org is down"));
+        }
+
+        fleet.nodes().forEach(node -> fleet.visitor(Source.STRANGER).awaitStatus(503, node, Sites.url("lost")));
+        assertThat(cedar.outrider().run("status").exit()).isOne();
+
+        Sites.publish(fleet.node(2), "lost");
+        fleet.nodes().forEach(node -> Reports.awaitVisitorsAddress(fleet, node, Sites.url("lost")));
+    }
+
+    @Test
     void aNodeWithoutContainersHasNoSessionsToWaitFor() {
         Pki.Programs.Ended drain = alder.outrider().run("drain", cedar.name(), "--wait");
         alder.outrider().run("undrain", cedar.name());
