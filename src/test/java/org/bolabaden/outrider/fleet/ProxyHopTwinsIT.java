@@ -7,6 +7,7 @@ import static org.bolabaden.outrider.fleet.Reports.eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +128,7 @@ class ProxyHopTwinsIT {
     }
 
     @ParameterizedTest(name = "by a command on node {1}")
-    @CsvSource({"drained, 1", "afar, 3"})
+    @CsvSource({"drained, 1", "afar, 2"})
     void aTwinIsDrainedAndStoppedWithoutAFailedRequest(String site, int typedOn) {
         try (SteadyVisitors visitors = visitorsAtAllNodes(site)) {
             Pki.Programs.Ended drain = fleet.node(typedOn)
@@ -152,10 +153,19 @@ class ProxyHopTwinsIT {
 
         twins.forEach(twin -> twin.unlabel("lost"));
         for (FleetNode node : fleet.nodes()) {
-            eventually(() -> assertThat(node.outrider().run("status").text()).contains("lost.example.org is down"));
+            eventually(() ->
+                    assertThat(node.outrider().run("events").text()).containsPattern("route_lost.*lost.example.org"));
         }
+        Sites.awaitHeard(fleet, alder, fleet.node(2));
+        Sites.awaitHeard(fleet, fleet.node(2), alder);
 
-        fleet.nodes().forEach(node -> fleet.visitor(Source.STRANGER).awaitStatus(503, node, Sites.url("lost")));
+        await().during(Duration.ofSeconds(2))
+                .atMost(Daemon.PATIENCE)
+                .untilAsserted(() -> assertThat(fleet.nodes())
+                        .map(node -> fleet.visitor(Source.STRANGER)
+                                .ask(node, Sites.url("lost"))
+                                .status())
+                        .containsOnly(503));
         assertThat(cedar.outrider().run("status").exit()).isOne();
 
         Sites.publish(fleet.node(2), "lost");
