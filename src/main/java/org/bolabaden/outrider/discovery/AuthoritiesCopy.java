@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.discovery;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
 import org.bolabaden.outrider.discovery.ways.HopProof;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
@@ -16,7 +17,7 @@ final class AuthoritiesCopy {
         return authorities.text(settings);
     }
 
-    void update(NodeSettings settings, KnownHops hops) {
+    synchronized void update(NodeSettings settings, KnownHops hops) {
         try {
             if (hops.proofs().values().stream().anyMatch(HopProof::carries)) {
                 NodeAuthorities.keepCopy(settings, authorities.text(settings));
@@ -35,9 +36,12 @@ final class AuthoritiesCopy {
 
     /**
      * Returns the hops with the PROXY hop turned off while HAProxy's copy of {@code discovery.ca_file} cannot be
-     * written. HAProxy would refuse a configuration that names a missing file.
+     * written. HAProxy would refuse a configuration that names a missing file, so a missing copy is written first.
      */
-    KnownHops usable(KnownHops hops) {
+    KnownHops usable(NodeSettings settings, KnownHops hops) {
+        if (NodeAuthorities.copy(settings).filter(Files::notExists).isPresent()) {
+            update(settings, hops);
+        }
         return fault.isEmpty() ? hops : hops.withoutKey();
     }
 }

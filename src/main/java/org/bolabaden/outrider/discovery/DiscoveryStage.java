@@ -283,7 +283,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
         return new SharedServices.Known(
                 moved.offers(),
                 offers.seen().containers(),
-                authorities.usable(moved.hops()),
+                authorities.usable(now.settings(), moved.hops()),
                 authorities.text(now.settings()),
                 MoveWatch.states(moved, owners.dead()));
     }

@@ -61,18 +61,33 @@ class HopStateTest {
                 directory.resolve("ca.pem"),
                 "\uFEFFBag Attributes\r\n-----BEGIN PRIVATE KEY-----\nS0VZ\n-----END PRIVATE KEY-----\n"
                         + CERTIFICATE.replace("\n", "\r\n"));
-        Files.writeString(directory.resolve("watcher.yaml"), """
-                node: node1
-                discovery: {ca_file: ca.pem}
-                haproxy: {socket: /run/admin.sock}
-                templates: [{input: "builtin:haproxy-tcp", output: %s/tcp.cfg}]
-                """.formatted(directory));
-        NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
+        NodeSettings settings = withAuthorityFile();
 
         String text = new NodeAuthorities().text(settings);
         NodeAuthorities.keepCopy(settings, text);
 
         assertThat(text).isEqualTo(CERTIFICATE);
         assertThat(directory.resolve("outrider-nodes.pem")).hasContent(CERTIFICATE);
+    }
+
+    @Test
+    void haproxysCopyOfANewAuthorityFileExistsBeforeAHopMayNameIt() throws Exception {
+        Files.writeString(directory.resolve("ca.pem"), CERTIFICATE);
+        NodeDoor door = new NodeDoor(Offers.OTHER, EdgeScheme.HTTPS);
+        HopProof proof = new HopProof(new Endpoint("10.8.0.2", 443), true, false, true);
+        KnownHops proven = new KnownHops("key", Map.of(), Map.of(door, proof), "", Set.of(door), Map.of());
+
+        assertThat(new AuthoritiesCopy().usable(withAuthorityFile(), proven)).isEqualTo(proven);
+        assertThat(directory.resolve("outrider-nodes.pem")).hasContent(CERTIFICATE);
+    }
+
+    private NodeSettings withAuthorityFile() throws Exception {
+        Files.writeString(directory.resolve("watcher.yaml"), """
+                node: node1
+                discovery: {ca_file: ca.pem}
+                haproxy: {socket: /run/admin.sock}
+                templates: [{input: "builtin:haproxy-tcp", output: %s/tcp.cfg}]
+                """.formatted(directory));
+        return new ConfigurationDirectory(directory, Map.of()).settings();
     }
 }
