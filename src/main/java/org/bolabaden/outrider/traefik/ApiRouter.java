@@ -52,7 +52,9 @@ final class ApiRouter {
      */
     void keep(Path rendered, NodeSettings.Traefik settings, List<InetAddress> sources) throws IOException {
         Path file = rendered.resolveSibling(ApiRouterFile.NAME);
-        List<String> entryPoints = Stream.of(settings.httpsEntryPoint(), settings.httpEntryPoint(), guessedEntryPoint())
+        // Traefik logs an error for each name that it lacks, so no name is guessed where watcher.yaml gives one.
+        List<String> entryPoints = Stream.of(
+                        settings.httpsEntryPoint().or(this::guessedEntryPoint), settings.httpEntryPoint())
                 .flatMap(Optional::stream)
                 .distinct()
                 .toList();

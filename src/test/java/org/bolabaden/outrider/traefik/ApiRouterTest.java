@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.registry.MachineAddresses;
 import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.bolabaden.outrider.tls.AnyCertificate;
 import org.bolabaden.outrider.traefik.ApiConnection.Way;
 import org.bolabaden.outrider.traefik.model.Router;
@@ -213,6 +215,20 @@ class ApiRouterTest {
         try (TraefikProcess traefik =
                 traefik().options("web", "asDefault: true").start()) {
             assertThat(awaitApi(traefik, "websecure").version()).isPresent();
+        }
+    }
+
+    @Test
+    void noEntryPointIsGuessedBesideTheOneThatTheSettingsName(@TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("watcher.yaml"), "node: n1\ntraefik: {https_entrypoint: front}\n");
+        NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
+        ApiRouter router = new ApiRouter(ApiKey.random(), Duration.ZERO);
+
+        for (int tries = 0; tries < 6; tries++) {
+            router.ignored();
+            router.keep(directory.resolve("outrider.yaml"), settings.traefik(), List.of(LOOPBACK));
+
+            assertThat(directory.resolve(ApiRouterFile.NAME)).content().containsPattern("entryPoints: \\[.?front.?]");
         }
     }
 
