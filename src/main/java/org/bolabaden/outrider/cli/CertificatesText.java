@@ -16,7 +16,8 @@ record CertificatesText(Terminal terminal, Instant now) {
             terminal.say("This node shares no certificates: watcher.yaml has no certificates:");
         } else if (all.certificates().isEmpty()) {
             terminal.say(
-                    "The fleet has no certificate: set certificates.email, or fill certificates.import_dir on one node");
+                    "The fleet has no certificate yet. With certificates.email it orders one for each host name that it serves;"
+                            + " otherwise fill certificates.import_dir on one node");
         }
         if (!all.edge().isEmpty()) {
             terminal.say("");

@@ -117,10 +117,7 @@ final class CheckScheduler {
         limits.look(now);
     }
 
-    /**
-     * Skips a due check that Outrider chose itself, if the listener already knows its outcome. Returns true if it was
-     * skipped.
-     */
+    /** Skips a due check that Outrider chose itself, and returns true, if the listener already knows its outcome. */
     private boolean skipped(ScheduledCheck target, long now) {
         if (!target.plan.isPatient()) {
             return false;
