@@ -109,7 +109,7 @@ public final class OwnNames {
         EntryPoint.Trust trust = at.settings().proxyProtocol();
         boolean trustsNone = !trust.insecure() && trust.trustedIps().isEmpty();
         if (trustsNone && at.port() != SniName.VISITORS) {
-            // This entry point accepts the PROXY protocol from nobody and may be internal, so do not share the name
+            // This entry point trusts no sender of PROXY headers and may be internal, so do not share the name
             // here. Report that only if the visitors' entry point lacks the name, since routers without entryPoints
             // listen everywhere.
             if (!claims.containsKey(new SniName(host, SniName.VISITORS))) {
