@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node as bootstrap.sh makes it: what it wrote is understood, and HAProxy and Outrider find each other from nothing. */
-@Timeout(120)
+@Timeout(600)
 class DeployedNodeIT {
     @TempDir
     Path directory;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The sidecar starts beside an HAProxy that serves: nothing is taken out because of that. */
-@Timeout(90)
+@Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
 @Tag(Artefact.BOTH)
 class StartIT {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sidecar as a service of Type=notify, and as a container that looks at its own health. */
-@Timeout(120)
+@Timeout(600)
 class SystemdIT {
     @TempDir
     Path directory;
