@@ -150,7 +150,10 @@ class ClockJumpIT {
         sidecar.awaitEvent("backend_up", event -> event.path("from").asText().equals("down"));
         sidecar.services(services("other"));
         await().atMost(Sidecar.PATIENCE)
-                .until(() -> Files.readString(directory.resolve("out.txt")).contains("other"));
+                .untilAsserted(() -> assertThat(directory.resolve("out.txt"))
+                        .exists()
+                        .content()
+                        .contains("other"));
         assertThat(sidecar.get("/health/live").status()).isEqualTo(200);
         assertThat(sidecar.stop()).isZero();
     }

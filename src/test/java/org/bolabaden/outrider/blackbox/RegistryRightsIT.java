@@ -97,7 +97,9 @@ class RegistryRightsIT {
         assertThat(sidecar.backend("sly:" + alone.port()).toString())
                 .contains("its name leads to this node's own loopback");
         await().atMost(Sidecar.PATIENCE)
-                .untilAsserted(() -> assertThat(Files.readString(traefik))
+                .untilAsserted(() -> assertThat(traefik)
+                        .exists()
+                        .content()
                         .contains("http://127.0.1.1:" + everywhere.port())
                         .doesNotContain("http://sly", "http://masked", "http://here", "http://127.0.0.1"));
     }
