@@ -37,35 +37,37 @@ final class HeldPorts {
         }
         Set<BindAddress> haproxyBinds =
                 Set.copyOf(BindAddress.parse(earlier.file().orElse("")));
+        BindTrials trials = new BindTrials();
         Map<String, String> held = new TreeMap<>();
         for (ServiceModel service : model.tcp()) {
-            if (service.notBound().isEmpty() && isHeld(service, model.haproxy(), haproxyBinds)) {
+            if (service.notBound().isEmpty() && isHeld(service, model.haproxy(), haproxyBinds, trials)) {
                 held.put(service.name(), "another program holds it");
             }
         }
         tell(model, held);
         TemplateModel bound = held.isEmpty() ? model : TemplateModel.notBinding(model, held);
-        return canBindHop(model, haproxyBinds) ? bound : TemplateModel.withoutHop(bound);
+        return canBindHop(model, haproxyBinds, trials) ? bound : TemplateModel.withoutHop(bound);
     }
 
     /**
      * Returns true if the PROXY hop's port can be bound. If not, discovery reports the missing listener and keeps using
      * the hop by headers.
      */
-    private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxyBinds) {
+    private static boolean canBindHop(TemplateModel model, Set<BindAddress> haproxyBinds, BindTrials trials) {
         return model.hop().bind().isEmpty()
                 || BindAddress.parse("bind " + model.hop().bind()).stream()
                         .allMatch(bind -> haproxyBinds.contains(bind)
-                                || BindCheck.fault(bind).isEmpty());
+                                || trials.fault(bind).isEmpty());
     }
 
-    private static boolean isHeld(ServiceModel service, HaproxyModel haproxy, Set<BindAddress> haproxyBinds) {
+    private static boolean isHeld(
+            ServiceModel service, HaproxyModel haproxy, Set<BindAddress> haproxyBinds, BindTrials trials) {
         return haproxy.tcpBinds(service.port()).stream()
                 .flatMap(bind -> BindAddress.parse("bind " + bind).stream())
                 .filter(bind -> !haproxyBinds.contains(bind))
-                .map(BindCheck::fault)
+                .map(trials::fault)
                 .flatMap(Optional::stream)
-                .anyMatch(fault -> fault.startsWith(BindCheck.HELD));
+                .anyMatch(fault -> fault.startsWith(BindTrials.HELD));
     }
 
     private void tell(TemplateModel model, Map<String, String> held) {

@@ -6,12 +6,16 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.bolabaden.outrider.process.FreePorts;
+import org.bolabaden.outrider.render.Candidate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +40,29 @@ class BindCheckTest {
             assertThat(check().problems(List.of(candidates.builtin("a.cfg", text))))
                     .isEmpty();
         }
+    }
+
+    @Test
+    void theKernelsTableOfConnectionsIsNotReadForEachNewPort() throws IOException {
+        // The first run also reads class files.
+        readCallsToCheck(1);
+
+        assertThat(readCallsToCheck(2_000)).isLessThan(2_000);
+    }
+
+    private long readCallsToCheck(int ports) throws IOException {
+        String text = IntStream.range(0, ports)
+                .mapToObj(i -> "bind [::]:" + (2_000 + i) + "\n")
+                .collect(Collectors.joining());
+        List<Candidate> candidates = List.of(new Candidates(directory).builtin("a.cfg", text));
+        long before = readCalls();
+        check().problems(candidates);
+        return readCalls() - before;
+    }
+
+    private static long readCalls() throws IOException {
+        String counters = Files.readString(Path.of("/proc/thread-self/io"));
+        return Long.parseLong(counters.replaceFirst("(?s).*syscr: ([0-9]+).*", "$1"));
     }
 
     @Test
