@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.bolabaden.outrider.files.DraftDirectory;
 import org.bolabaden.outrider.process.SocketOwners;
 import org.bolabaden.outrider.registry.CertificatePlaces;
 
@@ -39,6 +40,7 @@ final class TraefikCertificateFile {
             throw new IOException("the proxy at port " + port + " runs as user " + stranger.get()
                     + ", who may not read the keys; give " + file.getParent() + " to its group, with mode 2750");
         }
+        DraftDirectory.makeBeside(file);
         readers.write(file, text(certificates));
     }
 

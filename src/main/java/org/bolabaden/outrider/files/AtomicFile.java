@@ -29,7 +29,6 @@ import java.util.regex.Pattern;
 public final class AtomicFile {
     // Temporary files get a name that neither "haproxy -f DIR" (*.cfg) nor Traefik (*.yaml, *.yml, *.toml) reads.
     private static final String MARK = ".outrider-";
-    private static final String ASIDE = ".outrider";
     private static final String SUFFIX = ".new";
     private static final String UNFINISHED = Pattern.quote(MARK) + "[0-9]+" + Pattern.quote(SUFFIX);
     private static final Set<PosixFilePermission> PRIVATE = PosixFilePermissions.fromString("rw-------");
@@ -106,13 +105,13 @@ public final class AtomicFile {
             Path file, byte[] content, Function<Optional<Set<PosixFilePermission>>, Set<PosixFilePermission>> mode)
             throws IOException {
         Path target = target(file);
-        Path aside = target.resolveSibling(ASIDE);
-        Path directory = Files.isDirectory(aside, LinkOption.NOFOLLOW_LINKS) && Files.isWritable(aside)
-                ? aside
-                : directory(target);
-        String prefix = "." + target.getFileName() + MARK;
-        removeLeftovers(directory, Pattern.compile(Pattern.quote("." + target.getFileName()) + UNFINISHED));
-        Path next = Files.createTempFile(directory, prefix, SUFFIX);
+        Optional<Path> drafts = DraftDirectory.beside(target);
+        Pattern leftovers = Pattern.compile(Pattern.quote("." + target.getFileName()) + UNFINISHED);
+        removeLeftovers(directory(target), leftovers);
+        if (drafts.isPresent()) {
+            removeLeftovers(drafts.get(), leftovers);
+        }
+        Path next = Files.createTempFile(drafts.orElse(directory(target)), "." + target.getFileName() + MARK, SUFFIX);
         boolean written = false;
         try {
             write(next, content);
@@ -134,22 +133,6 @@ public final class AtomicFile {
     /** Returns true if the path is a temporary file that is about to replace another. */
     public static boolean isPending(Path file) {
         return file.toString().matches(".*" + UNFINISHED);
-    }
-
-    /**
-     * Creates a world-listable subdirectory beside the file. Replacements for that directory's files are then prepared
-     * there.
-     */
-    public static void prepareAside(Path file) {
-        Path aside = file.resolveSibling(ASIDE);
-        try {
-            if (!Files.exists(aside, LinkOption.NOFOLLOW_LINKS)) {
-                Files.setPosixFilePermissions(
-                        Files.createDirectory(aside), PosixFilePermissions.fromString("rwxr-xr-x"));
-            }
-        } catch (IOException refused) {
-            // The subdirectory for temporary files is optional: without it, each is written beside its target.
-        }
     }
 
     private static Path directory(Path file) {

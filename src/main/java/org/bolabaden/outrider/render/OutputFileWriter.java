@@ -7,14 +7,23 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.bolabaden.outrider.files.AtomicFile;
+import org.bolabaden.outrider.files.DraftDirectory;
 import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.registry.NodeSettings.Template;
 
 /**
  * Replaces output files, and undoes a replacement. Content that Outrider did not write is saved in the history first.
  */
 record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource clock) {
     AtomicFile.Pending prepare(RenderedOutput next) throws IOException {
-        return AtomicFile.prepare(next.output(), FileContent.of(next.text()).bytes());
+        return prepare(next.template(), FileContent.of(next.text()));
+    }
+
+    private static AtomicFile.Pending prepare(Template template, FileContent content) throws IOException {
+        if (Proxy.of(template) == Proxy.TRAEFIK) {
+            DraftDirectory.makeBeside(template.output());
+        }
+        return AtomicFile.prepare(template.output(), content.bytes());
     }
 
     /** Replaces the output. If that fails, the old file is untouched. */
@@ -82,17 +91,18 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
      * last version that it is known to have loaded, provided the history has it.
      */
     void undo(WrittenOutput written) throws IOException {
-        Path output = written.rendered().output();
+        Template template = written.rendered().template();
+        Path output = template.output();
         OutputRecord record = written.now() ? written.before() : written.after();
         boolean unproven =
                 !written.now() || written.replaced().map(record::unproven).orElse(false);
         Optional<OutputStore.Kept> proven = unproven ? proven(output, record) : Optional.empty();
         if (proven.isPresent()) {
-            replace(output, proven.get().content());
+            replace(template, proven.get().content());
             store.save(output, record.putBack(proven.get().entry(), clock.instant()));
         } else if (written.now()) {
             if (written.replaced().isPresent()) {
-                replace(output, written.replaced().get());
+                replace(template, written.replaced().get());
             } else {
                 Files.deleteIfExists(output.toRealPath());
             }
@@ -114,21 +124,22 @@ record OutputFileWriter(OutputStore store, OutputEvents reports, InstantSource c
      * Puts Outrider's last good content back if the output file is missing, and returns the copy's path; empty if the
      * file exists or nothing is kept.
      */
-    Optional<Path> restore(Path output) throws IOException {
+    Optional<Path> restore(Template template) throws IOException {
+        Path output = template.output();
         if (Files.exists(output)) {
             return Optional.empty();
         }
         OutputRecord record = store.record(output);
         Optional<OutputStore.Kept> good = store.newest(output, record, HistoryEntry::ours);
         if (good.isPresent()) {
-            replace(output, good.get().content());
+            replace(template, good.get().content());
             store.save(output, record.putBack(good.get().entry(), clock.instant()));
         }
         return good.flatMap(kept -> store.copy(output, record, kept.content()));
     }
 
-    private static void replace(Path output, FileContent content) throws IOException {
-        try (AtomicFile.Pending pending = AtomicFile.prepare(output, content.bytes())) {
+    private static void replace(Template template, FileContent content) throws IOException {
+        try (AtomicFile.Pending pending = prepare(template, content)) {
             pending.commit();
         }
     }

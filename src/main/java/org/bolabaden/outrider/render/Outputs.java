@@ -277,7 +277,7 @@ public final class Outputs implements AutoCloseable {
         }
         Path output = template.output();
         try {
-            writing.restore(output)
+            writing.restore(template)
                     .ifPresent(from -> reports.once(
                             output,
                             Event.warn("output_restored")

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.files.AtomicFile;
+import org.bolabaden.outrider.files.DraftDirectory;
 import org.bolabaden.outrider.registry.NodeSettings;
 
 /**
@@ -115,6 +116,7 @@ final class ApiRouter {
 
     /** Writes a file with the group and permissions of the rendered file. */
     static void write(Path file, Path rendered, String text) throws IOException {
+        DraftDirectory.makeBeside(file);
         try (AtomicFile.Pending pending = AtomicFile.prepare(file, text.getBytes(StandardCharsets.UTF_8))) {
             Set<PosixFilePermission> mode = new HashSet<>(PosixFilePermissions.fromString("rw-r--r--"));
             if (Files.exists(rendered)) {

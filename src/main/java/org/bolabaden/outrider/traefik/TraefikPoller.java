@@ -205,15 +205,12 @@ public final class TraefikPoller implements Stage {
         planner.take(reader.snapshot(), reader.isPending());
         reader.api()
                 .ifPresentOrElse(
-                        api -> {
-                            discovery.take(
-                                    reader.snapshot().running().orElseThrow(),
-                                    reader.snapshot().version(),
-                                    edge,
-                                    now,
-                                    () -> tlsChallenge.ask(api));
-                            QuietWrites.prepare(now.settings().templates());
-                        },
+                        api -> discovery.take(
+                                reader.snapshot().running().orElseThrow(),
+                                reader.snapshot().version(),
+                                edge,
+                                now,
+                                () -> tlsChallenge.ask(api)),
                         tlsChallenge::forget);
     }
 

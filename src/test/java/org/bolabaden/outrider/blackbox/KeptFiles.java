@@ -188,6 +188,8 @@ final class KeptFiles {
     List<Path> leftovers() throws IOException {
         try (Stream<Path> files = Files.walk(below)) {
             return files.filter(file -> file.getFileName().toString().startsWith("."))
+                    // The directory for drafts stays, but nothing may be left in it.
+                    .filter(file -> !file.equals(traefik().resolveSibling(".outrider")))
                     .toList();
         }
     }

@@ -201,7 +201,8 @@ class AtomicFileTest {
     @Test
     void whatIsPreparedAsideIsNotSeenInTheDirectoryBeforeItIsCommitted(@TempDir Path watched) throws IOException {
         Path file = watched.resolve("outrider.yaml");
-        AtomicFile.prepareAside(file);
+        Files.createFile(watched.resolve(".outrider.yaml.outrider-1.new"));
+        DraftDirectory.makeBeside(file);
 
         try (AtomicFile.Pending pending = AtomicFile.prepare(file, new byte[] {'x'})) {
             assertThat(watched.toFile().list()).containsExactly(".outrider");
@@ -210,5 +211,15 @@ class AtomicFileTest {
 
         assertThat(file).hasContent("x");
         assertThat(watched.resolve(".outrider")).isEmptyDirectory();
+    }
+
+    @Test
+    void theDirectoryForDraftsPassesOnTheProxysGroupAsItsParentDoes(@TempDir Path watched) throws IOException {
+        Files.setAttribute(watched, "unix:mode", 02750);
+
+        DraftDirectory.makeBeside(watched.resolve("outrider.yaml"));
+
+        assertThat((Integer) Files.getAttribute(watched.resolve(".outrider"), "unix:mode") & 02755)
+                .isEqualTo(02755);
     }
 }
