@@ -44,7 +44,7 @@ class RemovalIT {
         list("first", 1);
         list("second", 1);
         list(MAIN, 7);
-        traefik = TraefikProcess.traefik().entryPoint("web").start();
+        traefik = TraefikProcess.traefik().oftenChanged().entryPoint("web").start();
         Path tcp = directory.resolve("tcp.cfg");
         Path http = directory.resolve("http.cfg");
         edge = new Edge(HaproxyVersion.valueOf(System.getProperty("outrider.haproxy", "V2_6")), tcp, http);

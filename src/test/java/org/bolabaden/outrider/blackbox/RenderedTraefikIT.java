@@ -31,6 +31,7 @@ class RenderedTraefikIT {
     @BeforeEach
     void start() {
         traefik = TraefikProcess.traefik()
+                .oftenChanged()
                 .entryPoint("web")
                 .settings("metrics: {prometheus: {}}\n")
                 .start();

@@ -148,6 +148,8 @@ public final class HaproxyProcess implements AutoCloseable {
                 global
                   # Each command stops all threads: with others at work on the machine, a thousand take a minute.
                   nbthread 1
+                  # No test here uses HAProxy's own HTTP client, whose authorities take most of a start to load.
+                  httpclient.ssl.verify none
                   stats socket %s mode 600 level admin
                 defaults
                   mode tcp

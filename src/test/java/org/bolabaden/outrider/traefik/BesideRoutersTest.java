@@ -55,6 +55,7 @@ class BesideRoutersTest {
     /** Traefik with a file of the user's and then ours. */
     private void serve(String settings, String routers, ServiceBuilder service) throws IOException {
         traefik = TraefikProcess.traefik()
+                .oftenChanged()
                 .settings(settings)
                 .file("theirs.yaml", """
                         http:

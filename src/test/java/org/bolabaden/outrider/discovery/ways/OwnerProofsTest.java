@@ -23,6 +23,7 @@ class OwnerProofsTest {
 
     private static Optional<HopProof> proofAt(String options, String routersAt, String nodeAddress) throws IOException {
         try (TraefikProcess traefik = TraefikProcess.traefik()
+                .oftenChanged()
                 .options("web", options)
                 .entryPoint("other")
                 .file(
