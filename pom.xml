@@ -542,6 +542,13 @@
 
   <profiles>
     <profile>
+      <!-- ./verify compiles here for static analysis, while tests use the classes in target/. -->
+      <id>analysis-apart</id>
+      <build>
+        <directory>${project.basedir}/target/analysis</directory>
+      </build>
+    </profile>
+    <profile>
       <id>arm64</id>
       <activation>
         <os><arch>aarch64</arch></os>

@@ -36,6 +36,16 @@ def printed(commands: str, log: str = "") -> list[str]:
     return done.stdout.splitlines()
 
 
+class IdleStages(unittest.TestCase):
+    def test_only_that_stage_has_idle_priority(self):
+        idle, other = printed("policy() { sh -c 'chrt --pid $$' | grep policy; }; when_idle policy; policy")
+        self.assertIn("SCHED_IDLE", idle)
+        self.assertNotIn("SCHED_IDLE", other)
+
+    def test_its_failure_fails_the_run(self):
+        self.assertEqual(printed("begin lint when_idle false; stage lint await lint; echo $failed"), ["yes"])
+
+
 class SecondTries(unittest.TestCase):
     def test_each_is_named_with_its_stage(self):
         self.assertEqual(

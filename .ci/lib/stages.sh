@@ -77,6 +77,11 @@ begin() { # NAME COMMAND...
     trap end_what_runs EXIT
 }
 
+# Runs a command or a function at idle priority: it gets a processor only while no other program wants one.
+when_idle() ( # COMMAND...
+    chrt --idle --pid 0 $BASHPID && "$@"
+)
+
 await() { # NAME
     tail -n +1 -s 0.2 --pid="${begun[$1]}" -f "target/verify-$1.meanwhile.log"
     grep -q '^0 ' "target/.verify-$1.end"

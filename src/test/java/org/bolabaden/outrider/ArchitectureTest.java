@@ -21,11 +21,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The picture of docs/development/architecture.md, held. */
+@Tag("untimed")
 class ArchitectureTest {
     private static final String ROOT = "org.bolabaden.outrider.";
     private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A reader who has only a clone can follow every reference in it. */
+@Tag("untimed")
 class CitationsTest {
     private static final Pattern OUTSIDE = Pattern.compile(
             "FIELD-NOTES|\\b(DESIGN|REVIEW)\\b|\\b(STYLE|DISCOVERY|CERTIFICATES)\\.md|\\.\\./shared\\b|/work/(shared|main|\\.library)");

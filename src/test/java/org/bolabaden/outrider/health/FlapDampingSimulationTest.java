@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The default settings on a simulated clock, at the real pace of checks: ten minutes take some milliseconds. */
 @Tag("slow")
+@Tag("untimed")
 class FlapDampingSimulationTest {
     private static final Instant START = Instant.parse("2026-11-22T10:00:00Z");
     private static final double TIMEOUT = 0.5;

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Doutrider.schedules.from=…}.
  */
 @Tag("slow")
+@Tag("untimed")
 class SentinelModelTest {
     private static final int COUNT = Integer.getInteger("outrider.schedules", 200);
     private static final int FROM = Integer.getInteger("outrider.schedules.from", 1);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.bolabaden.outrider.simulation.SimulatedMachine.Mistake;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>One seed again: {@code -Doutrider.simulation.seed=N}. Many: {@code ./verify --simulate=STEPS}.
  */
+@Tag("untimed")
 class SimulationTest {
     private static final int FEW = Integer.getInteger("outrider.simulation.schedules", 20);
     private static final int ENOUGH_TO_FIND = 60;

@@ -16,11 +16,13 @@ import org.bolabaden.outrider.certificates.NewestValid;
 import org.bolabaden.outrider.certificates.order.LetsEncryptModel.Issue;
 import org.bolabaden.outrider.registry.NodeName;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who orders, and how often, when things fail. */
+@Tag("untimed")
 class OrderTurnsTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.bolabaden.outrider.certificates.NameSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Five nodes order for two years, while nodes die, the fleet is cut in two, clocks go wrong, and the authority is down or refuses.
  * {@code -Doutrider.order-seeds=200} runs more histories.
  */
+@Tag("untimed")
 class TwoYearsOfOrdersTest {
     private static final Duration TWO_YEARS = Duration.ofDays(730);
     // A node that comes back alone with an expired certificate needs a moment to order.

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.NodeName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * and Outriders stand still for long. The routers are looked at after every step, so each state is also one in which all Outriders die.
  * {@code -Doutrider.histories=100000} tries more.
  */
+@Tag("untimed")
 class LeasesTest {
     private static final int HISTORIES = Integer.getInteger("outrider.histories", 300);
     private static final int STEPS = 1_500;
