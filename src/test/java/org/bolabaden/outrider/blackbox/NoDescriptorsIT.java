@@ -78,11 +78,19 @@ class NoDescriptorsIT {
                 .isZero();
     }
 
-    /** What is open for good, as far as one can tell: its number, and what it is. */
+    /** The standard streams and the descriptors of selectors, by their numbers. */
     private Map<Integer, String> open() throws IOException {
         Map<Integer, String> open = OpenDescriptors.of(sidecar.pid());
         open.entrySet().removeIf(one -> one.getKey() > 2 && !one.getValue().startsWith("anon_inode:"));
         return open;
+    }
+
+    /** Leaves out the selector of an exchange with HAProxy, which is open for a second at the most. */
+    private Map<Integer, String> openForGood() throws IOException {
+        Map<Integer, String> lasting = open();
+        await().during(Duration.ofSeconds(2)).until(() -> !lasting.entrySet().retainAll(open().entrySet()));
+        assertThat(lasting).containsKeys(0, 1, 2).containsValue("anon_inode:[eventpoll]");
+        return lasting;
     }
 
     private List<String> told(String event) {
@@ -101,7 +109,7 @@ class NoDescriptorsIT {
             sidecar.awaitEvent(
                     "backend_up", event -> event.path("service").asText().equals(service));
         }
-        Map<Integer, String> open = open();
+        Map<Integer, String> open = openForGood();
         limit("1");
 
         sidecar.awaitEvent("probe_limited", event -> true);
