@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.security;
+package org.bolabaden.outrider.blackbox.security;
 
 /** Who could want to do harm: a row of the table. */
 enum Somebody {

@@ -3,4 +3,4 @@
  * own. One is as a fleet has it without a word about security, the other has every lock that there is. What came of it has to
  * be what the table of docs/security.md says.
  */
-package org.bolabaden.outrider.security;
+package org.bolabaden.outrider.blackbox.security;

@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.security;
+package org.bolabaden.outrider.blackbox.security;
 
 import java.io.IOException;
 import java.util.ArrayList;

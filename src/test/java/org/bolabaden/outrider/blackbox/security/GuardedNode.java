@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.security;
+package org.bolabaden.outrider.blackbox.security;
 
 import static org.awaitility.Awaitility.await;
 

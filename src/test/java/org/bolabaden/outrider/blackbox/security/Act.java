@@ -1,4 +1,4 @@
-package org.bolabaden.outrider.security;
+package org.bolabaden.outrider.blackbox.security;
 
 /** A goal of an attacker: one column of the security table. */
 enum Act {
