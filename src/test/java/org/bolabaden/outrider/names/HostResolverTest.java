@@ -146,6 +146,7 @@ class HostResolverTest {
                 now::get);
         List<Future<List<InetAddress>>> waiting =
                 IntStream.range(0, 50).mapToObj(i -> patient.of("silent")).toList();
+        Awaitility.await().until(() -> asked.get() > 0);
 
         assertThat(patient.of("node1").toCompletionStage().toCompletableFuture().join())
                 .hasSize(1);

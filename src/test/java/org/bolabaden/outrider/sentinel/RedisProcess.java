@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.sentinel;
 
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,14 @@ public final class RedisProcess extends ServerProcess {
 
     /** The first word of ROLE: {@code master} or {@code slave}. */
     public String role() {
-        return (String) ((List<?>) ask("ROLE")).getFirst();
+        Object answer;
+        try {
+            answer = ask("ROLE");
+        } catch (UncheckedIOException cut) {
+            // A Sentinel that changes a server's role also closes the connections of its clients.
+            answer = ask("ROLE");
+        }
+        return (String) ((List<?>) answer).getFirst();
     }
 
     /** A section of INFO. */
