@@ -15,6 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
  * The one way in which this program runs another: without a shell, for a bounded time, keeping a bounded output.
@@ -26,9 +28,13 @@ public final class Commands implements AutoCloseable {
     private static final Duration OUTPUT_WAIT = Duration.ofSeconds(1);
     // The time that a script's trap gets to tidy up at shutdown, which has to be quick.
     private static final Duration SHUTDOWN_GRACE = Duration.ofMillis(500);
+    // The longest that a shutdown waits for a command to start, for example from a mount that hangs.
+    private static final Duration START_WAIT = Duration.ofSeconds(2);
 
     private final Manner manner;
     private final Set<Process> running = ConcurrentHashMap.newKeySet();
+    // A thread holds the read lock from before it starts a process until that process is listed as running.
+    private final ReadWriteLock starting = new ReentrantReadWriteLock();
     private volatile boolean stopped;
 
     /**
@@ -99,23 +105,19 @@ public final class Commands implements AutoCloseable {
      * @param environment variables that are added to our own, if those are inherited
      */
     public Result run(List<String> command, Map<String, String> environment, Duration limit) {
-        if (stopped) {
-            return new Result.Stopped();
-        }
         Process process;
+        starting.readLock().lock();
         try {
-            ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-            if (!manner.inheriting) {
-                builder.environment().clear();
+            if (stopped) {
+                return new Result.Stopped();
             }
-            builder.environment().putAll(environment);
-            Descriptors.require();
-            process = builder.start();
-            process.getOutputStream().close();
+            process = start(command, environment);
+            running.add(process);
         } catch (IOException cannot) {
             return new Result.NotStarted(String.valueOf(cannot.getMessage()));
+        } finally {
+            starting.readLock().unlock();
         }
-        running.add(process);
         try {
             if (stopped) {
                 kill(process);
@@ -124,6 +126,18 @@ public final class Commands implements AutoCloseable {
         } finally {
             running.remove(process);
         }
+    }
+
+    private Process start(List<String> command, Map<String, String> environment) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        if (!manner.inheriting) {
+            builder.environment().clear();
+        }
+        builder.environment().putAll(environment);
+        Descriptors.require();
+        Process process = builder.start();
+        process.getOutputStream().close();
+        return process;
     }
 
     private Result await(Process process, Duration limit) {
@@ -147,7 +161,19 @@ public final class Commands implements AutoCloseable {
     @Override
     public void close() {
         stopped = true;
+        awaitStarts();
         end(running, SHUTDOWN_GRACE);
+    }
+
+    /** Waits until the processes that are just being started are listed, since they would outlive this program. */
+    private void awaitStarts() {
+        try {
+            if (starting.writeLock().tryLock(START_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                starting.writeLock().unlock();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Ends the processes and all their descendants: by SIGTERM, and after the grace period by SIGKILL. */

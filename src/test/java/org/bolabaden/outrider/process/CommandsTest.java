@@ -61,6 +61,52 @@ class CommandsTest {
     }
 
     @Test
+    void aCommandThatIsJustBeingStartedDoesNotOutliveTheProgram() {
+        // The fraction tells this sleep from those of other tests.
+        String seconds = "300." + ProcessHandle.current().pid();
+        String java = ProcessHandle.current().info().command().orElseThrow();
+        String classPath = System.getProperty("java.class.path");
+        try {
+            Result program = commands.run(
+                    List.of(java, StopsDuringAStart.class.getName(), "sleep", seconds),
+                    Map.of("CLASSPATH", classPath),
+                    LIMIT);
+
+            assertThat(program)
+                    .isInstanceOfSatisfying(
+                            Result.Ended.class,
+                            ended -> assertThat(ended.exit()).as(ended.output()).isZero());
+            await().untilAsserted(
+                            () -> assertThat(processesWithArgument(seconds)).isEmpty());
+        } finally {
+            processesWithArgument(seconds).forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    private static List<ProcessHandle> processesWithArgument(String last) {
+        return ProcessHandle.allProcesses()
+                .filter(process -> process.info().commandLine().orElse("").endsWith(" " + last))
+                .toList();
+    }
+
+    /** A program that runs its arguments as a command, and stops as soon as that command's process exists. */
+    static final class StopsDuringAStart {
+        private StopsDuringAStart() {}
+
+        static void main(String[] command) {
+            Commands commands = new Commands();
+            // The first close is slow, because it loads classes.
+            new Commands().close();
+            Thread.ofPlatform().start(() -> commands.run(List.of(command), Map.of(), LIMIT));
+            while (ProcessHandle.current().children().findAny().isEmpty()) {
+                Thread.onSpinWait();
+            }
+            commands.close();
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    @Test
     void afterwardsNothingIsBegun() {
         commands.close();
 
