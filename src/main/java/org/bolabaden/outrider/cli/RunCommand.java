@@ -5,7 +5,6 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
@@ -52,13 +51,13 @@ final class RunCommand extends BaseCommand {
      * plus the signal's number, which systemd, Docker and Kubernetes treat as a failure, although a signal is the
      * normal way to stop a service.
      */
-    private static int endingCleanly(PrintStream errors, ToIntFunction<BooleanSupplier> work) {
-        AtomicBoolean stopRequested = new AtomicBoolean();
+    static int endingCleanly(PrintStream errors, ToIntFunction<BooleanSupplier> work) {
+
         CountDownLatch ended = new CountDownLatch(1);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> awaitEnd(errors, stopRequested, ended), "end"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> awaitEnd(errors, ended), "end"));
         try {
-            int exit = work.applyAsInt(stopRequested::get);
-            if (stopRequested.get()) {
+            int exit = work.applyAsInt(RunCommand::isShuttingDown);
+            if (isShuttingDown()) {
                 // Exit with 0 whatever the result: a start that a signal interrupted has not failed.
                 Runtime.getRuntime().halt(FINE);
             }
@@ -68,8 +67,21 @@ final class RunCommand extends BaseCommand {
         }
     }
 
-    private static void awaitEnd(PrintStream errors, AtomicBoolean stopRequested, CountDownLatch ended) {
-        stopRequested.set(true);
+    /**
+     * Asks the runtime, which refuses to change its hooks during a shutdown. A flag that our own hook sets could come
+     * too late: hooks start in any order, and that of Quarkus may end the work first.
+     */
+    private static boolean isShuttingDown() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException shuttingDown) {
+            return true;
+        }
+    }
+
+    private static void awaitEnd(PrintStream errors, CountDownLatch ended) {
+
         try {
             if (!ended.await(LONGEST_STOP.toSeconds(), TimeUnit.SECONDS)) {
                 errors.println("outrider: did not end within " + LONGEST_STOP.toSeconds() + " s, ends now");
