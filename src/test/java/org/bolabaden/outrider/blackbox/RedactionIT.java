@@ -54,7 +54,7 @@ class RedactionIT {
                         "probe cache --json",
                         "probe certified.example.org",
                         "probe complaining.example.org"));
-        commands.put("status", List.of("status", "status --json"));
+        commands.put("status", List.of("status", "status --all", "status SERVICE", "status --json"));
         commands.put("explain", List.of("explain SERVICE", "explain cache"));
         commands.put("discovered", List.of("discovered", "discovered --json", "discovered --diff"));
         // Behind the last word comes the configuration that it is run with.
@@ -217,7 +217,10 @@ class RedactionIT {
         said.keySet().removeIf(line -> line.startsWith("render"));
         assertHarmless(
                 said,
-                "service in status",
+                // The short status may count the service among others, without its name.
+                "node in status",
+                "service in status --all",
+                "service in status SERVICE",
                 "service in explain SERVICE",
                 "service in probe SERVICE",
                 "service in events --json",
