@@ -15,12 +15,14 @@ public abstract class Daemon {
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final FleetNode node;
+    private final String name;
     private final Path log;
     private volatile Process process;
     private List<String> wrapper = List.of();
 
     Daemon(FleetNode node, String name) {
         this.node = node;
+        this.name = name;
         this.log = node.directory().resolve(name + ".log");
     }
 
@@ -55,6 +57,9 @@ public abstract class Daemon {
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
+            if (node.isInstalled() && node.installed().memoryLimit(name) > 0) {
+                MemoryLimit.watch(process, node.installed().memoryLimit(name), log);
+            }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -9,8 +9,12 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.X509TrustManager;
 import org.bolabaden.outrider.blackbox.Namespaces;
@@ -20,6 +24,8 @@ import org.bolabaden.outrider.tls.PemFiles;
 /**
  * Up to seven nodes and their visitors, in a network of their own: alder, birch and cedar have the private addresses 10.99.0.11 to 13
  * and the public ones 198.51.100.11 to 13. Each fleet has its own namespaces, so several can run at once. Needs root.
+ *
+ * <p>The nodes of {@link #installed} run what the installer writes. The constructor's nodes are for tests of other set-ups.
  *
  * <p>A test sets up the nodes' programs, gives them labels, calls {@link #start}, and asks as a {@link #visitor}.
  */
@@ -43,6 +49,7 @@ public final class Fleet implements AutoCloseable {
     private final Thread closeAtExit = new Thread(this::stopAll);
     private Pki.Issued certificate;
     private SSLSocketFactory certified;
+    private Optional<Installer> installer = Optional.empty();
 
     /** That many nodes, with a certificate for {@code *.example.org}. No Traefik, HAProxy or Outrider runs yet. */
     public Fleet(Path directory, int count) throws IOException {
@@ -65,6 +72,30 @@ public final class Fleet implements AutoCloseable {
         services("");
     }
 
+    /** That many nodes that {@code bootstrap.sh} has made with its defaults. No Traefik, HAProxy or Outrider runs yet. */
+    public static Fleet installed(Path directory, int count) throws IOException {
+        return new Fleet(directory, count).install(new Installer());
+    }
+
+    /** Runs the installer on all nodes, and later on each outsider. If that fails, it closes the fleet. */
+    public Fleet install(Installer answers) {
+        installer = Optional.of(answers);
+        try {
+            CompletableFuture.allOf(nodes.stream()
+                            .map(node -> CompletableFuture.runAsync(
+                                    () -> node.install(answers, nodes), Thread::startVirtualThread))
+                            .toArray(CompletableFuture<?>[]::new))
+                    .join();
+        } catch (CompletionException failed) {
+            close();
+            throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+        }
+        if (!answers.orders()) {
+            nodes.forEach(this::giveCertificate);
+        }
+        return this;
+    }
+
     /** Skips the test without root; with {@code CI=true} it fails. */
     public static void requireRoot() {
         Requirement.require(
@@ -85,6 +116,8 @@ public final class Fleet implements AutoCloseable {
     public FleetNode outsider(String name) throws IOException {
         FleetNode host = new FleetNode(this, name, 21 + hosts.size());
         hosts.add(host);
+        installer.ifPresent(answers -> host.install(
+                answers, Stream.concat(nodes.stream(), Stream.of(host)).toList()));
         giveCertificate(host);
         return host;
     }
@@ -105,9 +138,13 @@ public final class Fleet implements AutoCloseable {
 
     /** Writes the services.yaml of all nodes, with {@code listed} as the entries of {@code nodes}. */
     void services(String listed, String yaml) {
+        String text = "version: 1\nnodes: {%s}\n%s\n".formatted(listed, yaml);
+        if (installer.isPresent()) {
+            nodes.forEach(node -> node.installed().registry().edit(_ -> text));
+            return;
+        }
         try {
-            Path next = Files.writeString(
-                    directory.resolve("services.next"), "version: 1\nnodes: {%s}\n%s\n".formatted(listed, yaml));
+            Path next = Files.writeString(directory.resolve("services.next"), text);
             Pki.exchange(next, servicesFile());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -126,8 +163,13 @@ public final class Fleet implements AutoCloseable {
         return this;
     }
 
-    /** Starts each node's Traefik and Outrider, and its HAProxy where Outrider drives one. The test waits for what it needs. */
+    /** Starts each node's Traefik and Outrider, its HAProxy where Outrider drives one, and its Redis if it has one. The test waits for what it needs. */
     public void start() {
+        for (String service : List.of("redis", "sentinel")) {
+            nodes.stream()
+                    .filter(node -> node.isInstalled() && node.installed().runs(service))
+                    .forEach(node -> node.installed().program(service).start());
+        }
         nodes.forEach(node -> node.traefik().start());
         nodes.forEach(node -> node.outrider().start());
         nodes.stream()
@@ -183,6 +225,16 @@ public final class Fleet implements AutoCloseable {
     }
 
     private void giveCertificate(FleetNode host) {
+        if (host.isInstalled()) {
+            InstalledNode installed = host.installed();
+            host.label(
+                    "tls",
+                    "tls: {certificates: [{certFile: %s, keyFile: %s}]}"
+                            .formatted(
+                                    installed.giveTraefik(certificate.certificate()),
+                                    installed.giveTraefik(certificate.key())));
+            return;
+        }
         String files = "{certFile: %s, keyFile: %s}".formatted(certificate.certificate(), certificate.key());
         // With sniStrict, Traefik looks for the name in the list alone.
         host.label("tls", "tls: {certificates: [%s], stores: {default: {defaultCertificate: %1$s}}}".formatted(files));

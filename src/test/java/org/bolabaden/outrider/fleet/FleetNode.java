@@ -28,6 +28,7 @@ public final class FleetNode {
     private final NodeHaproxy haproxy;
     private final NodeOutrider outrider;
     private boolean speaksTls;
+    private volatile Optional<InstalledNode> installed = Optional.empty();
 
     FleetNode(Fleet fleet, String name, int number) throws IOException {
         this.fleet = fleet;
@@ -67,7 +68,31 @@ public final class FleetNode {
 
     /** The directory of Traefik's file provider. */
     public Path dynamic() {
-        return directory.resolve("dynamic");
+        return isInstalled() ? installed().pathOf("traefik", "/etc/traefik/dynamic") : directory.resolve("dynamic");
+    }
+
+    public boolean isInstalled() {
+        return installed.isPresent();
+    }
+
+    /** The installer's files and compose.yaml's services on this host. */
+    public InstalledNode installed() {
+        return installed.orElseThrow(() -> new IllegalStateException(name + " is not of Fleet.installed"));
+    }
+
+    /** An installed node's containers. */
+    public StandInDocker docker() {
+        return installed().docker();
+    }
+
+    void install(Installer installer, List<FleetNode> all) {
+        installed = Optional.of(installer.install(this, all, fleet.pki().authority()));
+        network.ip(name, "addr add " + ContainerScript.HOST_GATEWAY + "/32 dev lo");
+        traefik.line(installed().traefikLine());
+        if (!installer.orders()) {
+            Departures.orderNothing(installed().watcher());
+        }
+        installed().startFilter();
     }
 
     public NodeTraefik traefik() {
@@ -129,7 +154,7 @@ public final class FleetNode {
 
     /** Gives Traefik a file that stands in for containers' labels. */
     public void label(String file, String yaml) {
-        write("dynamic/" + file + ".yaml", yaml);
+        write(dynamic().resolve(file + ".yaml").toString(), yaml);
     }
 
     public void unlabel(String file) {
@@ -163,6 +188,7 @@ public final class FleetNode {
 
     void close() {
         List.of(outrider, haproxy, traefik).forEach(Daemon::kill);
+        installed.ifPresent(InstalledNode::close);
         servers.forEach(WebServer::close);
         sockets.close();
     }

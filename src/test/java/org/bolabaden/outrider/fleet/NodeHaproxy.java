@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** A node's HAProxy, on the file that Outrider renders. Its start waits for that file. */
 public final class NodeHaproxy extends Daemon {
@@ -17,7 +18,7 @@ public final class NodeHaproxy extends Daemon {
               http-request return status 204
             """;
 
-    private String program = "haproxy";
+    private Optional<Path> program = Optional.empty();
 
     NodeHaproxy(FleetNode node) {
         super(node, "haproxy");
@@ -25,20 +26,31 @@ public final class NodeHaproxy extends Daemon {
 
     /** Another program than the installed one. */
     public NodeHaproxy program(Path other) {
-        program = other.toString();
+        program = Optional.of(other);
         return this;
     }
 
     public Path rendered() {
-        return node().directory().resolve("haproxy/tcp.cfg");
+        return path("/etc/haproxy/conf.d/outrider.cfg", "haproxy/tcp.cfg");
     }
 
     public Path socket() {
-        return node().directory().resolve("admin.sock");
+        return path("/run/haproxy/admin.sock", "admin.sock");
     }
 
     public Path masterSocket() {
-        return node().directory().resolve("master.sock");
+        return path("/run/haproxy/master.sock", "master.sock");
+    }
+
+    private Path path(String installed, String otherwise) {
+        return node().isInstalled()
+                ? node().installed().pathOf("haproxy", installed)
+                : node().directory().resolve(otherwise);
+    }
+
+    /** An installed node's HAProxy, which is also the one in Outrider's image. */
+    Path installedProgram() {
+        return program.orElseGet(node().installed()::haproxy);
     }
 
     @Override
@@ -52,9 +64,12 @@ public final class NodeHaproxy extends Daemon {
                     }
                 })
                 .until(() -> Files.exists(rendered()));
+        if (node().isInstalled()) {
+            return node().installed().command("haproxy", Image.haproxy(installedProgram()));
+        }
         String own = node().write("own.cfg", OWN).toString();
         return List.of(
-                program,
+                program.map(Path::toString).orElse("haproxy"),
                 "-W",
                 "-S",
                 masterSocket().toString(),

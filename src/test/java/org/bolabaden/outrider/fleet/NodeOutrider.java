@@ -36,12 +36,20 @@ public final class NodeOutrider extends Daemon {
 
     /** Sets a top-level key of watcher.yaml to one line of YAML, and writes the file. */
     public NodeOutrider set(String key, String yaml) {
+        if (node().isInstalled()) {
+            node().installed().watcher().change(tree -> tree.setAll(YamlFile.parse(key + ": " + yaml)));
+            return this;
+        }
         watcher.put(key, yaml);
         return writeWatcher();
     }
 
     /** Removes a top-level key of watcher.yaml, and writes the file. */
     public NodeOutrider unset(String key) {
+        if (node().isInstalled()) {
+            node().installed().watcher().change(tree -> tree.remove(key));
+            return this;
+        }
         watcher.remove(key);
         return writeWatcher();
     }
@@ -56,6 +64,9 @@ public final class NodeOutrider extends Daemon {
 
     /** It also renders {@code builtin:haproxy-tcp} and drives the node's HAProxy, which {@link Fleet#start} then starts. */
     public NodeOutrider withHaproxy() {
+        if (node().isInstalled()) {
+            return this;
+        }
         NodeHaproxy haproxy = node().haproxy();
         drivesHaproxy = true;
         set("haproxy", "{socket: %s, master_socket: %s}".formatted(haproxy.socket(), haproxy.masterSocket()));
@@ -72,7 +83,7 @@ public final class NodeOutrider extends Daemon {
 
     /** The file that it renders for Traefik. */
     public Path rendered() {
-        return node().dynamic().resolve("outrider.yaml");
+        return node().dynamic().resolve(node().isInstalled() ? "bolabaden.yaml" : "outrider.yaml");
     }
 
     /** Runs a command such as {@code lint} on the node, with the node's configuration; both outputs are in the text. */
@@ -104,22 +115,30 @@ public final class NodeOutrider extends Daemon {
     }
 
     boolean drivesHaproxy() {
-        return drivesHaproxy;
+        return drivesHaproxy || node().isInstalled();
     }
 
     private String traefikTemplate() {
         return "{input: 'builtin:traefik-http', output: %s}".formatted(rendered());
     }
 
-    private List<String> command(String... arguments) {
+    /** The command that {@link #run} runs on the node. On an installed node it runs in a container like Outrider's own. */
+    public List<String> command(String... arguments) {
         List<String> command = new ArrayList<>(program);
         command.addAll(List.of(arguments));
+        if (node().isInstalled()) {
+            return node().installed().commandBeside("outrider", image(), command);
+        }
         command.addAll(List.of("--config", node().directory().resolve("etc").toString()));
         return command;
     }
 
+    private Image image() {
+        return Image.outrider(program, node().haproxy().installedProgram());
+    }
+
     @Override
     List<String> prepare() {
-        return command("run");
+        return node().isInstalled() ? node().installed().command("outrider", image(), "run") : command("run");
     }
 }

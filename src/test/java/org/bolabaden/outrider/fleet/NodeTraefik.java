@@ -40,14 +40,22 @@ public final class NodeTraefik extends Daemon {
 
     /** All entry points, each one line of YAML such as {@code web: {address: ':80'}}. */
     public NodeTraefik entryPoints(String... lines) {
+        requireOwnFile();
         entryPoints = List.of(lines);
         return this;
     }
 
     /** The static configuration beside entry points, providers and log. It replaces {@code api: {}}. */
     public NodeTraefik settings(String yaml) {
+        requireOwnFile();
         settings = yaml;
         return this;
+    }
+
+    private void requireOwnFile() {
+        if (node().isInstalled()) {
+            throw new IllegalStateException("this Traefik has the installer's file: edit installed().traefikYml()");
+        }
     }
 
     /** A provider beside that of the files, as one line of YAML such as {@code docker: {}}. */
@@ -58,6 +66,9 @@ public final class NodeTraefik extends Daemon {
 
     @Override
     List<String> prepare() {
+        if (node().isInstalled()) {
+            return node().installed().traefikCommand(program(line));
+        }
         Path file = node().write("traefik.yaml", """
                 global: {checkNewVersion: false, sendAnonymousUsage: false}
                 log: {level: WARN, noColor: true}

@@ -1,0 +1,56 @@
+package org.bolabaden.outrider.fleet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes that the installer has made serve each other's containers, with no more rights than compose.yaml gives. */
+class InstalledFleetIT {
+    private static final String SHOP = "https://shop.example.org/";
+
+    @Test
+    void theOtherNodeServesAContainerByItsLabels(@TempDir Path directory) throws IOException {
+        try (Fleet fleet = Fleet.installed(directory, 2)) {
+            FleetNode owner = fleet.node(1);
+            FleetNode other = fleet.node(2);
+            owner.docker().run("shop", "traefik.http.routers.shop.rule=Host(`shop.example.org`)");
+            fleet.start();
+
+            Visitor stranger = fleet.visitor(Source.STRANGER);
+            assertThat(stranger.awaitStatus(200, other, SHOP).seen("node")).isEqualTo(owner.name());
+            await().atMost(Daemon.PATIENCE)
+                    .pollInSameThread()
+                    .untilAsserted(() -> assertThat(stranger.ask(other, SHOP).seen("x-forwarded-for"))
+                            .isEqualTo(Source.STRANGER.address()));
+            assertThat(other.outrider().run("discovered").text()).contains("shop.example.org");
+            assertConfined(owner);
+            assertThat(Files.readString(Path.of("/proc/self/mounts"))).doesNotContain(directory.toString());
+
+            owner.docker().stop("shop");
+            await().atMost(Daemon.PATIENCE)
+                    .pollInSameThread()
+                    .until(() -> stranger.ask(owner, SHOP).status() != 200);
+        }
+    }
+
+    private static void assertConfined(FleetNode node) throws IOException {
+        assertThat(about(node.outrider(), "status"))
+                .contains("Uid:\t65532\t", "Groups:\t99", "CapBnd:\t0000000000000000", "NoNewPrivs:\t1");
+        assertThat(about(node.haproxy(), "status")).contains("Uid:\t99\t");
+        assertThat(about(node.traefik(), "status")).contains("Uid:\t0\t", "CapEff:\t0000000000000400");
+        assertThat(about(node.outrider(), "mounts"))
+                .containsPattern(" / tmpfs ro,")
+                .containsPattern(" /usr \\S+ ro,")
+                .containsPattern(" /etc/bolabaden \\S+ ro,")
+                .containsPattern(" /etc/traefik/dynamic \\S+ rw,");
+    }
+
+    private static String about(Daemon program, String file) throws IOException {
+        return Files.readString(Path.of("/proc/" + program.pid(), file));
+    }
+}
