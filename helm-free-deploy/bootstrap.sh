@@ -30,7 +30,7 @@
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-for part in messages settings files merge secrets registry node host checks listeners containers redis; do
+for part in messages settings files ownership merge secrets registry node host checks listeners containers redis; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done
@@ -45,7 +45,7 @@ while [ $# -gt 0 ]; do
             CA_FILE=$2
             shift
             ;;
-        --beside) GIVEN[PROFILES]=beside ;;
+        --beside) take_option --profiles beside ;;
         --no-input) INPUT=no ;;
         --no-start) START=no ;;
         --root)
@@ -123,14 +123,12 @@ say_containers() {
 
 # Prints what make_all and start_containers would do, and changes nothing.
 plan() {
-    STEP=0
     remember_unfinished
     WRITE=no make_all
     if [ $START = yes ]; then
-        COMPOSE_ENV=$(mktemp)
-        compose_env >"$COMPOSE_ENV"
+        draft_compose_env
         if ! plan_containers; then
-            rm -f "$COMPOSE_ENV"
+            remove_compose_draft
             die "nothing was changed: docker compose does not take compose.yaml with your compose.override.yaml, see above"
         fi
         plan_reloads
@@ -143,7 +141,7 @@ plan() {
         say_files
         if [ $START = yes ]; then say_containers; fi
     fi
-    if [ $START = yes ]; then rm -f "$COMPOSE_ENV"; fi
+    if [ $START = yes ]; then remove_compose_draft; fi
 }
 
 where_to_look() {
@@ -168,11 +166,13 @@ if [ -z "$ROOT" ] && [ $DRY = no ] && [ "$(id -u)" -ne 0 ]; then die "has to be 
 prefer_own_traefik "$ENV_FILE"
 if [ -z "$ROOT" ] && [ $DRY = no ]; then wait_for_other_runs; fi
 settle "$ENV_FILE" $INPUT
+check_directories
 check_kind_of_node
 check_orderer
 check_features
 if [ $ONLY_CHECK = no ]; then know_shared_secrets $INPUT; fi
 say "node ${SETTINGS[NODE]} at ${SETTINGS[NODE_ADDRESS]}, one of $(node_count), profiles ${SETTINGS[PROFILES]}"
+advise_on_public_addresses
 command -v openssl >/dev/null || die "no program openssl, which makes Traefik's default certificate: sudo apt install openssl"
 if [ -z "$ROOT" ]; then
     if [ $ONLY_CHECK = no ]; then check_sources; fi
@@ -195,6 +195,7 @@ if [ $DRY = no ]; then
         COMPOSE_ENV=${SETTINGS[BOLABADEN_ETC]}/.env
         start_containers || exit 1
         rm -f "$(unfinished)"
+        if has_profile redis; then protect_running_sentinel; fi
         if has_profile redis; then follow_number_of_nodes; fi
         if has_profile redis; then shorten_replica_lag; fi
         if runs_outrider; then outrider_here status || true; fi

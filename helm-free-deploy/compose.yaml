@@ -30,6 +30,9 @@ services:
     network_mode: host
     read_only: true
     cap_add: [NET_BIND_SERVICE]
+    # Traefik looks for a container of the host's network at these names. DNS would add the search domain, whose wildcard names other hosts.
+    # With extra_hosts Docker leaves out the host's /etc/hosts, so bootstrap.sh adds those names in compose.hosts.yaml.
+    extra_hosts: ["host.docker.internal:127.0.0.1", "host.containers.internal:127.0.0.1"]
     environment:
       CF_DNS_API_TOKEN_FILE: /run/secrets/cf_api_token
     secrets: [cf_api_token]
@@ -37,6 +40,11 @@ services:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/traefik", target: /etc/traefik, read_only: true, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/traefik", target: /var/lib/traefik, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/docker-filter", target: /run/docker-filter, read_only: true, bind: {create_host_path: false}}
+      # Traefik empties this at its start and downloads the catalogue's plugins into it, so two Traefiks cannot share it.
+      - {type: tmpfs, target: /plugins-storage}
+      - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/traefik/plugins-local", target: /plugins-local, read_only: true, bind: {create_host_path: false}}
+      # The middleware buffering keeps large bodies here.
+      - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/traefik/outrider-tmp", target: /tmp, bind: {create_host_path: false}}
     healthcheck: {test: ["CMD", "traefik", "healthcheck"], interval: 10s, timeout: 3s, retries: 3, start_period: 10s}
     stop_grace_period: 30s
 
@@ -147,7 +155,7 @@ services:
     volumes:
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/sentinel", target: /data, bind: {create_host_path: false}}
     healthcheck:
-      # NOAUTH counts as healthy, because the owner may have given the Sentinel a password.
+      # NOAUTH counts as healthy, because a Sentinel at a public address has a password, and the owner may give one to any.
       test: ["CMD-SHELL", "redis-cli -h ${NODE_ADDRESS:?is in node.env} -p 26379 ping 2>&1 | grep -qE 'PONG|NOAUTH'"]
       interval: 10s
       timeout: 3s

@@ -23,6 +23,8 @@
 #
 # A USER other than root needs sudo without a password. Ports and keys come from root's ssh configuration.
 # Exit codes: 0 done, 1 a check or a step failed, 2 bad usage.
+
+# shellcheck disable=SC2034 # the files of lib/fleet read the options
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")

@@ -1,18 +1,19 @@
 #!/bin/bash
-# Removes from this host what bootstrap.sh has made, and says what it leaves. Your own containers go on running.
+# Removes from this host what bootstrap.sh has made, and says what it leaves. Your own containers go on running, and the files that
+# you added stay where they are.
 #
 #   outrider uninstall [--dry-run] [--yes] [--purge] [--force]
 #
 #   --dry-run   only say what would be done
 #   --yes       do not ask
-#   --purge     keep nothing; else your settings and the data of Redis, Prometheus, Loki and Grafana are put aside
+#   --purge     put nothing aside; else your settings and the data of Redis, Prometheus, Loki and Grafana are kept
 #   --force     also if this node is one of several; `outrider node remove` on another node is the way that loses no visitor
 #
 # Exit codes: 0 done, 1 a step failed: run it again, 2 bad usage, or refused or not confirmed.
 set -euo pipefail
 
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-for part in messages settings files host containers; do
+for part in messages settings files ownership removal host containers; do
     # shellcheck source=/dev/null
     . "$HERE/lib/$part.sh"
 done
@@ -33,20 +34,18 @@ done
 [ -r "$ENV_FILE" ] || die "this host is no node: there is no $ENV_FILE"
 settle "$ENV_FILE" no
 ETC=${SETTINGS[BOLABADEN_ETC]} STATE=${SETTINGS[BOLABADEN_STATE]}
-KEPT=$STATE/kept-$(date +%Y%m%d-%H%M%S)
-# Only these entries are removed, because BOLABADEN_STATE may hold other files too.
-DATA=(redis prometheus loki grafana)
-WORKING=(traefik haproxy-run outrider sentinel alloy docker-filter made bundle.next .unfinished)
+KEPT=${STATE%/}/kept-$(date +%Y%m%d-%H%M%S)
 
-own_images() { docker images --format '{{.Repository}}:{{.Tag}}' | grep -E '^outrider(-edge)?:[^<]' || true; }
+# The scripts tag their images with a version. Any other tag is the owner's.
+own_images() { docker images --format '{{.Repository}}:{{.Tag}}' | grep -E '^outrider(-edge)?:[0-9]+\.[0-9]+\.[0-9]+$' || true; }
 
 say_plan() {
     say "$(if [ $DRY = yes ]; then echo would; else echo will; fi) do this, in this order:"
     step "stop and remove the containers $(words "$(awk '{ print $6 }' <<<"$SEEN" | sort)")"
     if is_beside; then step "take Outrider's files out of your Traefik's directory; that Traefik goes on running"; fi
     step "remove Outrider's images"
-    if [ $PURGE = no ]; then step "put your settings, the keys that you added and the data of ${DATA[*]} into $KEPT; the fleet's tokens, Redis' password and Outrider's copies of the certificates are deleted"; fi
-    step "remove all else in $ETC, Outrider's files in $STATE, /etc/sysctl.d/60-outrider.conf and $COMMAND"
+    if [ $PURGE = no ]; then step "put your settings and the data of ${DATA[*]} into $KEPT; the fleet's tokens, Redis' password and Outrider's copies of the certificates are deleted"; fi
+    step "remove what bootstrap.sh and the node's programs have made in $ETC and $STATE, and their $SYSCTL_FILE and $COMMAND"
 }
 
 agree() {
@@ -64,34 +63,27 @@ remove_containers() {
     if [ ${#images[@]} -gt 0 ]; then docker rmi "${images[@]}" >/dev/null || warn "an image of Outrider is in use, and stays"; fi
 }
 
-put_aside() {
-    local name
-    install -d -m 700 "$KEPT" "$KEPT/etc"
-    tar -C "$ETC" -c --exclude=./secrets/{peers_token,redis_password,cf_api_token,api_token} --exclude='./traefik/dynamic/outrider-*' \
-        --exclude=./traefik/dynamic/bolabaden.yaml --exclude=./haproxy/conf.d/'outrider*' . | tar -C "$KEPT/etc" -xp
-    # redis.conf is not kept, because it contains the fleet's Redis password.
-    rm -f "$STATE/redis/redis.conf"
-    for name in "${DATA[@]}"; do
-        if [ -n "$(ls -A "$STATE/$name" 2>/dev/null)" ]; then mv "$STATE/$name" "$KEPT/"; fi
-    done
-}
-
 # node.env and the `outrider` command are removed last, so that an interrupted run can be repeated.
 remove_files() {
-    local name
-    for name in "${DATA[@]}" "${WORKING[@]}"; do rm -rf "${STATE:?}/$name"; done
-    if [ $PURGE = yes ]; then rm -rf "$STATE"/kept-*; fi
-    if [ -L "$HERE/.env" ]; then rm "$HERE/.env"; fi
-    rm -f /etc/sysctl.d/60-outrider.conf
-    find "$ETC/" -mindepth 1 ! -path "$ETC/node.env" ! -path "$ETC/beside" ! -path "$ETC/beside/*" -delete
-    if grep -qs 'Made by bootstrap.sh' "$COMMAND"; then rm "$COMMAND"; fi
-    rm -rf "$ETC/node.env" "$STATE/bundle"
-    rmdir "$ETC" "$STATE" 2>/dev/null || true
+    local file
+    remove_state
+    if [ "$(readlink "$HERE/.env")" = "$ETC/.env" ]; then rm "$HERE/.env"; fi
+    remove_settings
+    for file in "$SYSCTL_FILE" "$COMMAND"; do
+        if is_marked "$file"; then rm "$file"; fi
+    done
+    rm "$ETC/node.env"
+    # `outrider node add` copies the scripts to this place, whatever BOLABADEN_STATE is.
+    if [ "$STATE" = /var/lib/bolabaden ] || [[ $HERE == /var/lib/bolabaden/bundle/* ]]; then rm -rf /var/lib/bolabaden/bundle{,.next}; fi
+    for file in "$ETC" "$STATE"; do
+        if is_dedicated "$file"; then remove_empty "$file"; fi
+    done
 }
 
 say_what_is_left() {
     say "Outrider is gone from this host. These are left:"
     if [ $PURGE = no ]; then echo "    $KEPT"; fi
+    owners_files | sort | sed 's/.*/    &, which the installer did not make/'
     if is_beside; then printf '    %s\n' "${LEFT_BESIDE[@]}"; fi
     echo "    your own containers, the images of Traefik, HAProxy and the other programs, and Docker's build cache"
     echo "    the kernel setting $(nonlocal_bind), until the next boot"
@@ -105,7 +97,7 @@ fi
 docker version &>/dev/null || die "Docker's daemon does not answer, so the containers cannot be removed: sudo systemctl start docker"
 look
 # The owner's services from compose.override.yaml are in the same Compose project, and stay.
-SEEN=$(awk '$2 ~ /^(traefik|haproxy|outrider.*|docker-filter|redis|sentinel|prometheus|loki|alloy|grafana)$/' <<<"$SEEN")
+SEEN=$(awk '$2 ~ /^(traefik|haproxy|outrider|outrider-haproxy|outrider-docker-filter|docker-filter|redis|sentinel|prometheus|loki|alloy|grafana)$/' <<<"$SEEN")
 say_plan
 if [ $DRY = yes ]; then exit; fi
 agree

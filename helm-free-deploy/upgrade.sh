@@ -59,17 +59,16 @@ outrider() { run "outrider $*" outrider_here "$@"; }
 DRAINED=''
 report() {
     local exit=$?
-    rm -f "$COMPOSE_ENV"
+    remove_compose_draft
     if [ $exit -ne 0 ] && [ -n "$DRAINED" ]; then
         echo "upgrade: did not come to its end: $DRAINED takes no new sessions until the drain ends ($DURATION after it began);" \
             "when it is well: sudo outrider undrain $DRAINED" >&2
         exit 1
     fi
 }
-COMPOSE_ENV=$(mktemp)
+draft_compose_env
 trap report EXIT
 trap 'exit 130' INT TERM
-compose_env >"$COMPOSE_ENV"
 
 agree_to_go_on() { # WHY
     local answer=no

@@ -5,8 +5,12 @@
 # The first version of Compose whose `pull` can skip the images that the host already has.
 OLDEST_COMPOSE=2.22
 
+# shellcheck source=/dev/null
+. "$(dirname "${BASH_SOURCE[0]}")/firewall.sh"
+
 check_host() {
     check_docker
+    check_project_name
     check_address
     check_ports
     check_clock
@@ -154,14 +158,12 @@ check_dns() {
     fi
 }
 
-check_firewall() {
-    local private="9180" address=${SETTINGS[NODE_ADDRESS]}
-    if has_profile redis; then private+=",6379,6380,26379"; fi
-    if command -v ufw >/dev/null && ufw status 2>/dev/null | grep '^Status: active' >/dev/null; then
-        ok "ufw is active; once: sudo ufw allow 80,443/tcp; sudo ufw allow proto tcp from PRIVATE_NETWORK to $address port $private"
-    elif command -v nft >/dev/null && nft list ruleset 2>/dev/null | grep 'hook input.*policy drop' >/dev/null; then
-        ok "nftables drops by default; open TCP 80 and 443 to all, and TCP $private at $address to the nodes"
-    else
-        warn "found no firewall that drops by default. If others than your nodes can reach $address, close TCP $private to them (docs/install.md)"
+# Compose would replace or remove the containers of another project that has the bundle's name.
+check_project_name() {
+    local names
+    if ! has_bundled_containers; then return; fi
+    names=$(labelled com.docker.compose.project=bolabaden | of_bundle no | awk '$2 !~ /^outrider(-haproxy|-docker-filter)?$/ { print $6 }')
+    if [ -n "$names" ]; then
+        fail "a Compose project of yours is called bolabaden, as the bundle's is, and has $(words "$names")" "give that project another name"
     fi
 }

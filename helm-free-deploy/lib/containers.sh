@@ -7,9 +7,32 @@ unset COMPOSE_FILE COMPOSE_PROFILES COMPOSE_PROJECT_NAME
 # shellcheck source=/dev/null
 . "$(dirname "${BASH_SOURCE[0]}")/images.sh"
 
+# Prints a Compose file that gives Traefik the names of the host's /etc/hosts. Docker copies that file only for a container without
+# extra_hosts. Lists that block names by 0.0.0.0 are left out.
+compose_hosts() {
+    echo "# Made by bootstrap.sh of /etc/hosts: change that one, and run bootstrap.sh."
+    { cat "$ROOT/etc/hosts" 2>/dev/null || true; } | awk '
+        { sub(/[#\r].*/, "") }
+        $1 !~ /^([1-9][0-9]*(\.(0|[1-9][0-9]*))+|[0-9A-Fa-f]*:[0-9A-Fa-f:]*[0-9A-Fa-f])$/ { next }
+        { for (i = 2; i <= NF; i++) {
+              if ($i !~ /^[A-Za-z0-9._-]+$/ || $i ~ /^(localhost$|ip6-|host\.(docker|containers)\.internal$)/ || seen[$i, $1]++) continue
+              list = list "\n      - \"" $i ":" $1 "\""
+        } }
+        END { print "services:\n  traefik:\n    extra_hosts:" (list ? list : " []") }'
+}
+
+# Points COMPOSE_ENV at temporary files, for the time before the node's own are written.
+draft_compose_env() {
+    COMPOSE_ENV=$(mktemp)
+    (umask 077 && set -C && compose_hosts >"$COMPOSE_ENV.yaml")
+    compose_env "$COMPOSE_ENV.yaml" >"$COMPOSE_ENV"
+}
+
+remove_compose_draft() { rm -f "$COMPOSE_ENV" "$COMPOSE_ENV.yaml"; }
+
 # Prints the .env file for docker compose. helm-free-deploy/.env is a link to that file.
-compose_env() {
-    local key file files=compose.yaml
+compose_env() { # FILE OF compose_hosts
+    local key file files=compose.yaml:$1
     for file in "$HERE/compose.override.yaml" "$ROOT${SETTINGS[BOLABADEN_ETC]}/compose.override.yaml"; do
         if [ -e "$file" ]; then files+=:$file; fi
     done
@@ -28,7 +51,7 @@ outrider_here() { # ARGUMENT...
 
 link_compose_env() {
     local file=${SETTINGS[BOLABADEN_ETC]}/.env
-    if [ -e "$HERE/.env" ] && [ ! -L "$HERE/.env" ]; then
+    if [ -e "$HERE/.env" ] && { [ ! -L "$HERE/.env" ] || ! is_marked "$HERE/.env"; }; then
         warn "$HERE/.env is your own: docker compose there goes by it, and not by $file"
     elif [ "$(readlink "$HERE/.env")" != "$file" ]; then
         changed "$HERE/.env"
@@ -40,13 +63,24 @@ link_compose_env() {
 # each call of Docker takes a second on a busy host.
 SEEN=''
 look() {
-    SEEN=$(labelled com.docker.compose.project=bolabaden; if is_beside; then labelled "$BESIDE_LABEL"; fi)
+    SEEN=$(labelled com.docker.compose.project=bolabaden | of_bundle yes; if is_beside; then labelled "$BESIDE_LABEL" | cut -d '|' -f 1; fi)
 }
 
+# Prints the fields of SEEN, and after a | the directory from which Compose has started the container.
 labelled() { # LABEL
-    docker ps -a --filter "label=$1" --filter label=com.docker.compose.oneoff=False --format \
-        '{{.ID}} {{.Label "com.docker.compose.service"}} {{.State}} {{.Label "com.docker.compose.config-hash"}} {{.Image}} {{.Names}} {{.Status}}' \
-        2>/dev/null || true
+    local fields='{{.ID}} {{.Label "com.docker.compose.service"}} {{.State}} {{.Label "com.docker.compose.config-hash"}} {{.Image}} {{.Names}}'
+    docker ps -a --filter "label=$1" --filter label=com.docker.compose.oneoff=False \
+        --format "$fields"' {{.Status}}|{{.Label "com.docker.compose.project.working_dir"}}' 2>/dev/null || true
+}
+
+# Keeps the containers that were started from a copy of these scripts, or with `no` the others: the owner's project may have the same name.
+of_bundle() { # yes|no
+    local container directory ours
+    while IFS='|' read -r container directory; do
+        ours=no
+        if [[ -z $directory || $directory == */helm-free-deploy || -e $directory/outrider/command.in ]]; then ours=yes; fi
+        if [ $ours = "$1" ]; then echo "$container"; fi
+    done
 }
 
 containers_of() { # SERVICE [STATE]

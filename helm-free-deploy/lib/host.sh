@@ -2,6 +2,7 @@
 # Files outside the node's own directories: a kernel setting and the command `outrider`. Sourced by bootstrap.sh and uninstall.sh.
 
 COMMAND=/usr/local/bin/outrider
+SYSCTL_FILE=/etc/sysctl.d/60-outrider.conf
 
 # Prints the name of the sysctl that lets the proxies and other containers bind the private address before it is up. That address may come
 # up later than Docker.
@@ -11,11 +12,17 @@ nonlocal_bind() {
     echo "net.ipv$version.ip_nonlocal_bind"
 }
 
+is_foreign() { exists "$1" && ! is_marked "$1"; } # FILE
+
 make_host_files() {
     local setting file
     setting=$(nonlocal_bind)
-    printf '%s\n' "# Made by bootstrap.sh: what listens at ${SETTINGS[NODE_ADDRESS]} may start before that address is up." "$setting = 1" |
-        put 0644 0:0 /etc/sysctl.d/60-outrider.conf
+    if is_foreign "$ROOT$SYSCTL_FILE"; then
+        warn "$ROOT$SYSCTL_FILE is not of bootstrap.sh and is left alone; see that it has: $setting = 1"
+    else
+        printf '%s\n' "# Made by bootstrap.sh: what listens at ${SETTINGS[NODE_ADDRESS]} may start before that address is up." "$setting = 1" |
+            put 0644 0:0 $SYSCTL_FILE
+    fi
     file=/proc/sys/${setting//./\/}
     if [ -z "$ROOT" ] && [ "$(<"$file")" != 1 ]; then
         changed "$setting = 1"
@@ -27,7 +34,7 @@ make_host_files() {
 }
 
 make_command() {
-    if [ -e "$ROOT$COMMAND" ] && ! grep -q 'Made by bootstrap.sh' "$ROOT$COMMAND"; then
+    if is_foreign "$ROOT$COMMAND"; then
         warn "$ROOT$COMMAND is not of bootstrap.sh and is left alone; what it would be: $HERE/outrider/command.in"
         return
     fi

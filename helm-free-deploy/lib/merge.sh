@@ -31,6 +31,12 @@ made_by_release() { # TEMPLATE FILE
     fill "$best" | for_discovery
 }
 
+merge_neighbours() { # DIRECTORY
+    diff "$1/made" "$1/yours" >"$1/yours.diff" || true
+    diff "$1/made" "$1/new" >"$1/new.diff" || true
+    awk -f "$HERE/lib/merge.awk" "$1/yours.diff" "$1/new.diff" "$1/made" >"$1/neighbours" && mv "$1/neighbours" "$1/joined"
+}
+
 # Merges the new version on standard input into the file. The stored checksum covers the owner's edits too, so that they also cause a reload
 # or restart.
 put_merged() { # TEMPLATE PATH
@@ -42,11 +48,17 @@ put_merged() { # TEMPLATE PATH
     else
         if [ -e "$ROOT$made" ]; then cat "$ROOT$made"; else made_by_release "$1" "$file"; fi >"$work/made"
         fold_nodes <"$file" >"$work/yours"
-        if ! diff3 -m -E -L yours -L before -L new "$work/yours" "$work/made" "$work/new" >"$work/merged"; then
-            sed -n '/^<<<<<<< /,/^>>>>>>> /s/^/    /p' "$work/merged" >&2
+        if ! diff3 -m -E -L yours -L before -L new "$work/yours" "$work/made" "$work/new" >"$work/joined" &&
+            ! merge_neighbours "$work"; then
+            sed -n '/^<<<<<<< /,/^>>>>>>> /s/^/    /p' "$work/joined" >&2
             rm -r "$work"
             die "nothing was changed: your change of $file touches lines that change now, see above." \
                 "Write the new lines in place of yours, run this again, and then make your change anew"
+        fi
+        if ! awk -f "$HERE/lib/trusted.awk" "$work/joined" >"$work/merged"; then
+            rm -r "$work"
+            die "nothing was changed: the nodes' addresses cannot be added to your forwardedHeaders in $file." \
+                "Write it without aliases, with each key and each address on a line of its own, and run this again"
         fi
     fi
     unfold_nodes <"$work/merged" | put 0644 0:0 "$2"

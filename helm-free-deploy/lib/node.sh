@@ -3,21 +3,23 @@
 
 make_directories() {
     local etc=${SETTINGS[BOLABADEN_ETC]} state=${SETTINGS[BOLABADEN_STATE]} name
-    directory 0755 0:0 "$etc"
-    for name in traefik haproxy docker-filter prometheus loki alloy grafana grafana/provisioning grafana/provisioning/dashboards \
-        grafana/provisioning/datasources grafana/dashboards; do
+    make_top_directories
+    # .env comes first, because it tells the next run that what follows is the node's.
+    compose_env "$etc/compose.hosts.yaml" | put 0644 0:0 "$etc/.env"
+    for name in "${ETC_DIRECTORIES[@]}" grafana/{provisioning,provisioning/dashboards,provisioning/datasources,dashboards}; do
         directory 0755 0:0 "$etc/$name"
     done
+    if [ ! -d "$ROOT$etc/traefik/plugins-local" ]; then directory 0755 0:0 "$etc/traefik/plugins-local"; fi
     # Outrider writes into these two, and each proxy reads by its group. The files may have hashes and keys, so no other user gets in.
     directory 0750 65532:0 "$etc/traefik/dynamic"
     directory 0750 65532:99 "$etc/haproxy/conf.d"
     # Holds the registry if the nodes replicate it (REGISTRY=peers).
     directory 0755 65532:65532 "$etc/registry"
-    directory 0755 0:0 "$state"
     directory 0755 0:0 "$state/made"
     # The socket by which Traefik and Outrider read Docker.
     directory 0750 0:65532 "$state/docker-filter"
     directory 0700 0:0 "$state/traefik"
+    directory 1777 0:0 "$state/traefik/outrider-tmp"
     # Holds HAProxy's sockets. HAProxy's user owns it, and the setgid bit gives the sockets its group.
     directory 2770 99:99 "$state/haproxy-run"
     directory 0750 65532:65532 "$state/outrider"
@@ -91,7 +93,7 @@ default_certificate() {
 make_files() {
     local etc=${SETTINGS[BOLABADEN_ETC]} state=${SETTINGS[BOLABADEN_STATE]} file
     make_node_env
-    compose_env | put 0644 0:0 "$etc/.env"
+    compose_hosts | put 0644 0:0 "$etc/compose.hosts.yaml"
     if [ -n "${CA_FILE:-}" ]; then put 0644 0:0 "$etc/ca.pem" <"$CA_FILE"; fi
     make_registry
     if is_beside; then make_beside_files; else make_watcher; fi

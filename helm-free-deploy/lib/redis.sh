@@ -11,7 +11,38 @@ make_redis_files() {
         { fill redis/redis.conf.in && follow_primary; } | put 0600 999:999 "$state/redis/redis.conf"
     fi
     if ! grep -qs '^sentinel myid' "$ROOT$state/sentinel/sentinel.conf"; then
-        fill redis/sentinel.conf.in | put 0600 999:999 "$state/sentinel/sentinel.conf"
+        fill redis/sentinel.conf.in | with_sentinel_password | put 0600 999:999 "$state/sentinel/sentinel.conf"
+    elif [ -n "$(public_nodes)" ]; then
+        with_sentinel_password <"$ROOT$state/sentinel/sentinel.conf" | put 0600 999:999 "$state/sentinel/sentinel.conf"
+    fi
+}
+
+# Filters sentinel.conf. A Sentinel at a public address asks for Redis' password, and all Sentinels of its fleet log in with that. A password
+# that the owner has set stays.
+with_sentinel_password() {
+    local text
+    text=$(cat)
+    if is_public_address "${SETTINGS[NODE_ADDRESS]}" && ! grep -qE '^requirepass |^user default (off|.* [#>])' <<<"$text"; then
+        text=$(grep -v '^user default ' <<<"$text")$'\n'"requirepass \"$(redis_password)\""
+    fi
+    if [ -n "$(public_nodes)" ] && ! grep -q '^sentinel sentinel-pass ' <<<"$text" && ! has_owners_password "$text"; then
+        text+=$'\n'"sentinel sentinel-pass \"$(redis_password)\""
+    fi
+    printf '%s\n' "$text"
+}
+
+has_owners_password() { grep '^requirepass ' <<<"$1" | grep -vxF "requirepass \"$(redis_password)\"" >/dev/null; } # TEXT
+
+# A running Sentinel does not read its file again, and would overwrite it.
+protect_running_sentinel() {
+    if [ -z "$(public_nodes)" ]; then return; fi
+    if [ -z "$(redis_cli sentinel 26379 sentinel config get sentinel-pass | sed -n 2p)" ]; then
+        redis_cli sentinel 26379 -x sentinel config set sentinel-pass >/dev/null || true
+    fi
+    if is_public_address "${SETTINGS[NODE_ADDRESS]}" && redis_cli sentinel 26379 acl getuser default | grep -x nopass >/dev/null; then
+        say "the Sentinel asks for Redis' password now, because ${SETTINGS[NODE_ADDRESS]} is a public address"
+        redis_cli sentinel 26379 acl setuser default "#$(secret redis_password | tr -d '\n' | sha256sum | cut -c 1-64)" >/dev/null
+        redis_cli sentinel 26379 sentinel flushconfig >/dev/null
     fi
 }
 
@@ -19,10 +50,13 @@ follow_primary() {
     if [ "${SETTINGS[REDIS_PRIMARY]}" != "${SETTINGS[NODE_ADDRESS]}" ]; then echo "replicaof ${SETTINGS[REDIS_PRIMARY]} 6380"; fi
 }
 
+# Logs in with Redis' password, which a Sentinel without a password ignores. With -x as the first word, the password is also the last one.
 redis_cli() { # SERVICE PORT WORD...
-    # shellcheck disable=SC2016 # for the shell in the container, where the Sentinel has no password
-    compose exec -T "$1" sh -c 'export REDISCLI_AUTH="$(cat /run/secrets/redis_password 2>/dev/null)"; exec redis-cli --no-auth-warning "$@" 2>/dev/null' sh \
-        -h "${SETTINGS[NODE_ADDRESS]}" -p "${@:2}" </dev/null
+    local password
+    password=$(secret redis_password)
+    # shellcheck disable=SC2016 # for the shell in the container
+    compose exec -T "$1" sh -c 'IFS= read -r REDISCLI_AUTH; export REDISCLI_AUTH; exec redis-cli --no-auth-warning "$@" 2>/dev/null' sh \
+        -h "${SETTINGS[NODE_ADDRESS]}" -p "${@:2}" < <(printf '%s\n%s' "$password" "$password")
 }
 
 follow_number_of_nodes() {

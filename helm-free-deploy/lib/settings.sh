@@ -6,7 +6,7 @@ KEYS=(DOMAIN ACME_EMAIL NODE NODE_ADDRESS NODES ACME_CA PROFILES OUTRIDER_BUILD 
     TRAEFIK_READ_TIMEOUT BOLABADEN_ETC BOLABADEN_STATE CERTIFICATES DISCOVERY REGISTRY DNS PUBLIC_ADDRESS TRAEFIK_CONTAINER)
 declare -A SETTINGS=()
 
-for part in certificates features options beside; do
+for part in addresses certificates features options beside; do
     # shellcheck source=/dev/null
     . "$(dirname "${BASH_SOURCE[0]}")/$part.sh"
 done
@@ -40,16 +40,6 @@ node_name() { # HOST NAME
     if [[ $name == *".${SETTINGS[DOMAIN],,}" ]]; then echo "$name"; else echo "${name%%.*}.${SETTINGS[DOMAIN],,}"; fi
 }
 
-# Prints the host's private IPv4 addresses, except Docker's. If VPN interfaces have any, prints only those.
-private_addresses() {
-    { ip -o -4 addr show scope global 2>/dev/null || true; } | awk '
-        { sub("/.*", "", $4) }
-        $2 ~ /^(docker|br-|veth)/ || $4 !~ /^(10|192\.168|172\.(1[6-9]|2[0-9]|3[01])|100\.(6[4-9]|[7-9][0-9]|1[01][0-9]|12[0-7]))\./ { next }
-        $2 ~ /^(wg|tailscale|zt|nebula|wt)/ { vpn = vpn $4 "\n"; next }
-        { other = other $4 "\n" }
-        END { printf "%s", vpn ? vpn : other }'
-}
-
 # Succeeds if the owner has to give KEY, because it cannot be detected. With --root nothing is detected: the files are for another host.
 must_be_known() { # KEY
     case $1 in
@@ -64,7 +54,7 @@ must_be_known() { # KEY
 explain() { # KEY
     case $1 in
         NODE) echo "this node's name, as in services.yaml" ;;
-        NODE_ADDRESS) echo "its private address, at which the other nodes reach it" ;;
+        NODE_ADDRESS) echo "the address at which the other nodes reach it, best in a private network" ;;
         NODES) echo "all nodes, as NAME=ADDRESS separated by blanks" ;;
         DOMAIN) echo "the domain of the services" ;;
         ACME_EMAIL) echo "your mail address for the certificate authority, whose terms you accept with it" ;;
@@ -161,7 +151,7 @@ before_port() { # ADDRESS
     if [[ $1 == *:* ]]; then echo "[$1]"; else echo "$1"; fi
 }
 
-# Loki has no login, so it listens on the loopback unless LOKI_URL names this node's private address.
+# Loki has no login, so it listens on the loopback unless LOKI_URL names this node's address.
 loki_address() {
     local own=${SETTINGS[NODE_ADDRESS]}
     if [[ ${SETTINGS[LOKI_URL]} == "http://$(before_port "$own"):3100/"* ]]; then echo "$own"; else echo 127.0.0.1; fi

@@ -20,16 +20,17 @@ has_private_group() { # DIRECTORY
 }
 
 check_traefiks_directory() {
-    local path
+    local path file
     path=$(fact DIRECTORY)
     if is_outriders_directory; then return; fi
     if ! group_may_write "$path" && ! has_private_group "$path"; then
         fail "Outrider writes into $path by its group $(stat -L -c %G "$path"), whose other members could then change Traefik's routes" \
             "sudo chgrp root '$path', or if they may: sudo chmod g+rwx '$path'"
     fi
-    if [ -s "$path/outrider.yaml" ] && ! stored_facts | grep -xF "DIRECTORY=$path" >/dev/null; then
-        fail "$path/outrider.yaml is not of this node, and Outrider would overwrite it" "rename or delete that file"
-    fi
+    if stored_facts | grep -xF "DIRECTORY=$path" >/dev/null; then return; fi
+    while IFS= read -r file; do
+        fail "$file is not of this node, and Outrider would overwrite it" "rename or delete that file"
+    done < <(find -H "$path" "${OUTRIDERS_FILES[@]}" ! -empty 2>/dev/null)
 }
 
 # With the sticky bit, Outrider can replace and delete only its own files.

@@ -3,6 +3,7 @@
 
 # The keys of node.env that a new node takes from this one.
 INHERITED=(DOMAIN ACME_EMAIL ACME_CA OUTRIDER_BUILD OUTRIDER_IMAGE LOKI_URL TRAEFIK_READ_TIMEOUT CERTIFICATES DISCOVERY REGISTRY DNS)
+REMOTE_BUNDLE=/var/lib/bolabaden/bundle
 declare -A HOST=() NEW=()
 
 # Runs on the host, and prints KEY=value.
@@ -113,9 +114,9 @@ start_new_node() { # TARGET
     if [ -n "${HOST[build]}" ] && [ "${HOST[build]}" != "$(property "$(own_image)" "$BUILD_FORMAT")" ]; then
         if is_published; then options=(--image "${SETTINGS[OUTRIDER_IMAGE]}"); fi
         if [ "$ANYWAY" = yes ]; then options+=(--anyway); fi
-        on "$1" bash $bundle/upgrade.sh "${options[@]}" || return
+        on "$1" bash "$bundle/upgrade.sh" "${options[@]}" || return
     fi
-    on "$1" bash $bundle/bootstrap.sh --no-input "${NEW_OPTIONS[@]}"
+    on "$1" bash "$bundle/bootstrap.sh" --no-input "${NEW_OPTIONS[@]}"
 } </dev/null
 
 await_peer() { # NAME

@@ -2,7 +2,6 @@
 # What `outrider node add` brings to a host: these scripts, the images, the secrets and the registry. Sourced by node.sh.
 
 REMOTE_ETC=/etc/bolabaden
-REMOTE_BUNDLE=/var/lib/bolabaden/bundle
 
 # Packs the scripts and the sources. The host needs the sources to tell whether its image is current, or to build for another processor.
 pack_bundle() {
@@ -31,13 +30,17 @@ unpack_bundle() { # DIRECTORY
     mv "$1.next" "$1"
 }
 
-# Runs on the host. Existing files are kept: a node already has the same secrets, and gets the registry from its peers.
+# Runs on the host. Existing files are kept: a node already has the same secrets, and gets the registry from its peers. The others
+# are listed in .brought, for their removal.
 unpack_settings() { # DIRECTORY
     mkdir -p "$1"
     incoming=$(mktemp -d "$1/.incoming-XXXXXX")
     trap 'rm -rf "$incoming"' EXIT
     tar -C "$incoming" --numeric-owner -xp
     if [ -e "$1/registry/services.yaml" ]; then rm -rf "$incoming/registry"; fi
+    find "$incoming" ! -type d -printf '%P\n' | while read -r file; do
+        if [ ! -e "$1/$file" ]; then echo "$file" >>"$1/.brought"; fi
+    done
     tar -C "$incoming" -c . | tar -C "$1" --numeric-owner --skip-old-files -xp
 }
 

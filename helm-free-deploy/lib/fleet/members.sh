@@ -76,6 +76,7 @@ await_syncs() { # WHAT THEY THEN DO
     for name in $(printf '%s\n' "${!SYNCS[@]}" | sort); do
         if wait "${SYNCS[$name]}"; then ok "$name $1"; else sync_failed "$name"; fi
     done
+    SYNCS=()
 }
 
 sync_failed() { # NAME

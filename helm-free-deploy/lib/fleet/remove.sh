@@ -66,7 +66,14 @@ say_how_to_remove() { # NAME ALIVE REACHED
 # `outrider` command.
 uninstall_there() { # NAME
     if [ ! -e /etc/bolabaden/node.env ]; then
-        rm -rf /etc/bolabaden/secrets/{peers_token,redis_password,cf_api_token,registry} /var/lib/bolabaden/bundle
+        if [ -e /etc/bolabaden/.brought ]; then
+            (cd /etc/bolabaden && xargs -d '\n' rm -f -- <.brought && rm .brought)
+        elif [ -d /var/lib/bolabaden/bundle ] && [ ! -e /etc/bolabaden/watcher.yaml ]; then
+            # An earlier release kept no list.
+            rm -f /etc/bolabaden/secrets/{peers_token,redis_password,cf_api_token}
+        fi
+        rm -rf /var/lib/bolabaden/bundle
+        echo "uninstall: this host has no /etc/bolabaden/node.env, so only what 'outrider node add' had brought is removed"
     elif ! grep -qixE " *NODE=\"?${1//./\\.}\"?[[:space:]]*" /etc/bolabaden/node.env; then
         echo "uninstall: this host is another node by now, and is left alone"
     elif grep -qs 'Made by bootstrap.sh' /usr/local/bin/outrider; then
@@ -113,9 +120,9 @@ remove_node() { # WORD
     fi
     begin_syncs "-$name" "${others[@]}"
     # The last Redis must drop min-replicas-to-write before its only replica stops, or it would refuse writes.
-    if [ ${#others[@]} -eq 1 ]; then await_syncs "has forgotten $name" && SYNCS=(); fi
+    if [ ${#others[@]} -eq 1 ]; then await_syncs "has forgotten $name"; fi
     if [ $reached = yes ]; then
-        call_on "${REACHED[$name]}" uninstall_there "$name" </dev/null 2>&1 | said_by "$name" || fail "$name is not uninstalled, see above" "run this again"
+        call_on "$(target_of "$removed")" uninstall_there "$name" </dev/null 2>&1 | said_by "$name" || fail "$name is not uninstalled, see above" "run this again"
     fi
     await_syncs "has forgotten $name"
     # Reset one Sentinel at a time, so that the others can still elect a primary.

@@ -95,6 +95,9 @@ class ComposeTest {
 
         services.forEach((name, service) -> ((List<?>) service.get("volumes")).forEach(volume -> {
             Map<?, ?> mount = (Map<?, ?>) volume;
+            if (mount.get("type").equals("tmpfs")) {
+                return;
+            }
             assertThat(mount.get("type")).isEqualTo("bind");
             String source = (String) mount.get("source");
             // Docker's socket is the only mounted file. That is safe, because it is never replaced by a rename.

@@ -1,0 +1,56 @@
+# shellcheck shell=bash
+# Tells private addresses from public ones, and says what is open at a public one. Sourced by settings.sh.
+
+# RFC 1918, the shared range that Tailscale uses, and for IPv6 the unique local addresses. Loopback and link-local count too.
+PRIVATE_IPV4='^(10|192\.168|172\.(1[6-9]|2[0-9]|3[01])|100\.(6[4-9]|[7-9][0-9]|1[01][0-9]|12[0-7]))\.'
+PRIVATE_IPV6='^(f[cd][0-9a-f]{2}|fe[89ab][0-9a-f]):'
+
+is_public_address() { # ADDRESS
+    local address=${1,,}
+    address=${address#::ffff:}
+    ! [[ $address =~ $PRIVATE_IPV4 || $address =~ $PRIVATE_IPV6 || $address =~ ^(127\.|169\.254\.|[0:]*:0*1$) ]]
+}
+
+# Prints the host's private IPv4 addresses, except Docker's. If VPN interfaces have any, prints only those.
+private_addresses() {
+    { ip -o -4 addr show scope global 2>/dev/null || true; } | awk -v private="${PRIVATE_IPV4//\\./[.]}" '
+        { sub("/.*", "", $4) }
+        $2 ~ /^(docker|br-|veth)/ || $4 !~ private { next }
+        $2 ~ /^(wg|tailscale|zt|nebula|wt)/ { vpn = vpn $4 "\n"; next }
+        { other = other $4 "\n" }
+        END { printf "%s", vpn ? vpn : other }'
+}
+
+# Prints NAME=ADDRESS of each node whose address is public.
+public_nodes() {
+    local node
+    for node in ${SETTINGS[NODES]}; do
+        if is_public_address "${node#*=}"; then echo "$node"; fi
+    done
+}
+
+listeners_at_address() {
+    if runs_outrider; then
+        echo "9180: Outrider's status page, API and metrics, which need no login for reading"
+        echo "each tcp service of services.yaml, with no login but the service's own"
+    fi
+    if has_profile edge && outrider_orders; then echo "9191: Outrider's answers to the certificate authority"; fi
+    if has_profile redis; then echo "6379, 6380, 26379: Redis and its Sentinel, with a password and without TLS"; fi
+    if has_profile observability && [ "$(loki_address)" = "${SETTINGS[NODE_ADDRESS]}" ]; then
+        echo "3100: Loki, which has no login and gives every client the logs"
+    fi
+}
+
+advise_on_public_addresses() {
+    local node address=${SETTINGS[NODE_ADDRESS]}
+    if is_public_address "$address"; then
+        warn "$address is a public address. Unless a firewall keeps strangers out, the internet reaches these ports there:"
+        listeners_at_address | sed "s/^/    $address, public: /" >&2
+        echo "    to mend it: give --address an address of a VPN (docs/private-network.md), or Docker's 172.17.0.1 on a host that stays alone" >&2
+    fi
+    for node in $(public_nodes); do
+        if [ "${node#*=}" != "$address" ]; then
+            warn "${node%%=*} has the public address ${node#*=}, so checks, TCP services and Redis reach it over the internet without TLS"
+        fi
+    done
+}
