@@ -107,10 +107,13 @@ final class ContainerScript {
         return List.of("unshare", "--mount", "--propagation=private", "--net");
     }
 
-    /** Docker copies the host's files, and adds what the service says. */
+    /** Docker copies the host's files, and adds what the service says. With extra hosts it leaves out the host's own names. */
     private void writeNetworkFiles() {
         for (String file : List.of("/etc/hosts", "/etc/resolv.conf", InstalledNode.TRUSTED)) {
             lines.add("cat " + quoted(host + file) + " >\"$root\"" + file);
+        }
+        if (service.has("extra_hosts")) {
+            lines.add("echo '127.0.0.1 localhost' >\"$root\"/etc/hosts");
         }
         for (String entry : texts("extra_hosts")) {
             String[] parts = entry.split("[=:]", 2);
@@ -141,7 +144,18 @@ final class ContainerScript {
         Map<String, String> mounts = new TreeMap<>();
         for (JsonNode volume : service.path("volumes")) {
             String target = volume.path("target").asText();
-            require(volume.path("type").asText().equals("bind"), "a volume that is no bind mount: " + target);
+            String type = volume.path("type").asText();
+            if (type.equals("tmpfs")) {
+                mounts.put(
+                        target,
+                        call(
+                                "memory",
+                                target,
+                                "noexec,nosuid,nodev,size="
+                                        + volume.at("/tmpfs/size").asText("50%")));
+                continue;
+            }
+            require(type.equals("bind"), "a volume of the type " + type);
             String mode = volume.path("read_only").asBoolean() ? "ro" : "rw";
             mounts.put(target, call("bind", host + volume.path("source").asText(), target, mode));
         }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.bolabaden.outrider.blackbox.Namespaces;
@@ -85,7 +86,14 @@ public final class FleetNode {
         return installed().docker();
     }
 
+    /** The host keeps an etc/hosts or etc/resolv.conf that the test has written. */
     void install(Installer installer, List<FleetNode> all) {
+        Map.of("etc/hosts", "127.0.0.1 localhost\n", "etc/resolv.conf", "nameserver 127.0.0.1\n")
+                .forEach((file, text) -> {
+                    if (!Files.exists(directory.resolve(file))) {
+                        write(file, text);
+                    }
+                });
         installed = Optional.of(installer.install(this, all, fleet.pki().authority()));
         network.ip(name, "addr add " + ContainerScript.HOST_GATEWAY + "/32 dev lo");
         traefik.line(installed().traefikLine());

@@ -33,8 +33,11 @@ public final class InstalledNode {
     InstalledNode(FleetNode node, JsonNode compose, Path trusted) {
         this.node = node;
         this.compose = compose;
-        node.write("etc/hosts", "127.0.0.1 localhost\n");
-        node.write("etc/resolv.conf", "nameserver 127.0.0.1\n");
+        YamlFile.parse(new YamlFile(path(ETC + "/compose.hosts.yaml")).text())
+                .path("services")
+                .properties()
+                .forEach(
+                        service -> override(service.getKey(), service.getValue().toString()));
         copy(trusted, path(TRUSTED));
         docker = new StandInDocker(node, path("/var/run/docker.sock"));
         others = Map.of(
