@@ -7,7 +7,7 @@ import tempfile
 import unittest
 
 SCRIPT = pathlib.Path(__file__).resolve().parent / "released"
-RELEASES = ("151b60d", "7df14a8")
+RELEASES = ("0946195", "151b60d", "7df14a8")
 
 
 def run_with(built):
