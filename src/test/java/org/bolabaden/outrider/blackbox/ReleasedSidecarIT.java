@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Year;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -62,6 +63,13 @@ class ReleasedSidecarIT {
                         Files.readString(generation).replace("/var/lib/outrider-release/etc", directory.toString()));
             }
         }
+        // The recorded drains last for a year.
+        Path drains = state.resolve("drains.json");
+        Files.writeString(
+                drains,
+                Files.readString(drains)
+                        .replaceAll(
+                                "(\"until\" : \")[0-9]{4}", "$1" + Year.now().plusYears(1)));
         edge = new Edge(HaproxyVersion.V2_6, tcp, http);
         sidecar = new Sidecar(directory)
                 .watcher("""

@@ -10,21 +10,21 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Artefact;
 import org.bolabaden.outrider.released.ReleasedProgram;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A fleet of release 151b60d is upgraded one node after the other, while visitors come. */
+/** A fleet of an earlier release is upgraded one node after the other, while visitors come. */
 class UpgradeIT {
     private Fleet fleet;
     private FleetNode alder;
     private FleetNode birch;
 
-    @BeforeEach
-    void twoNodesOfTheRelease(@TempDir Path directory) throws IOException {
-        List<String> released = ReleasedProgram.command("151b60d");
+    @TempDir
+    Path directory;
+
+    private void twoNodesOf(String release) throws IOException {
+        List<String> released = ReleasedProgram.command(release);
         fleet = new Fleet(directory, 2);
         alder = fleet.node(1);
         birch = fleet.node(2);
@@ -45,8 +45,10 @@ class UpgradeIT {
         Sites.awaitHeard(fleet, alder, birch);
     }
 
-    @Test
-    void theNodesServeEachOtherThroughoutAndEndOnTheProxyHop() {
+    @ParameterizedTest
+    @ValueSource(strings = {"151b60d", "0946195"})
+    void theNodesServeEachOtherThroughoutAndEndOnTheProxyHop(String release) throws IOException {
+        twoNodesOf(release);
         String[] urls = {Sites.url("books"), Sites.url("films"), "http://blog.example.org/"};
         for (FleetNode node : fleet.nodes()) {
             node.outrider().withHaproxy();
@@ -79,7 +81,8 @@ class UpgradeIT {
 
     @ParameterizedTest(name = "node {0} is upgraded first")
     @ValueSource(ints = {1, 2})
-    void aGuardThatMayDependOnTheAddressStaysSharedAndOneThatStrangersPassDoesNot(int first) {
+    void aGuardThatMayDependOnTheAddressStaysSharedAndOneThatStrangersPassDoesNot(int first) throws IOException {
+        twoNodesOf("151b60d");
         List<String> open = List.of(Sites.url("nas"), Sites.url("intranet"));
         publishGuardedSitesOnAlder();
         fleet.start();
