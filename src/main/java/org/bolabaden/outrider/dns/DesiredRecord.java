@@ -5,6 +5,15 @@ import java.util.Optional;
 
 /** The desired state of this node's record in one record set. */
 public sealed interface DesiredRecord {
+    /** Returns this node's address in the record set, if it has one and knows it. */
+    default Optional<InetAddress> knownAddress() {
+        return switch (this) {
+            case Present present -> Optional.of(present.address());
+            case Withdrawn withdrawn -> withdrawn.address();
+            case Unknown _ -> Optional.empty();
+        };
+    }
+
     /** The record should exist with this address. */
     record Present(InetAddress address) implements DesiredRecord {}
 

@@ -56,7 +56,7 @@ public final class Namesakes {
      */
     public synchronized List<SetPlan> plan(
             DesiredRecords wanted, List<ZoneRecord> observed, Instant now, Duration wait) {
-        wanted.wishes().values().forEach(wish -> address(wish).ifPresent(this::remember));
+        wanted.wishes().values().forEach(wish -> wish.knownAddress().ifPresent(this::remember));
         Map<String, Question> known = new HashMap<>();
         observed.stream()
                 .filter(record -> record.mark().isOf(wanted.node()) && !ours.contains(record.address()))
@@ -67,18 +67,10 @@ public final class Namesakes {
         List<ZoneRecord> certain = observed.stream()
                 .filter(record -> !known.containsKey(record.toString()))
                 .toList();
-        List<SetPlan> plans = ZonePlanner.plan(wanted, certain);
+        List<SetPlan> plans = ZonePlanner.plan(wanted, certain, observed);
         return plans.stream()
                 .map(plan -> mayAsk(plan, certain, wanted) ? asking(plan, observed, now, wait) : plan)
                 .toList();
-    }
-
-    private static Optional<InetAddress> address(DesiredRecord wish) {
-        return switch (wish) {
-            case DesiredRecord.Present present -> Optional.of(present.address());
-            case DesiredRecord.Withdrawn withdrawn -> withdrawn.address();
-            case DesiredRecord.Unknown _ -> Optional.empty();
-        };
     }
 
     private void remember(InetAddress address) {

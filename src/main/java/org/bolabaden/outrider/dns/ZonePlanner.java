@@ -1,6 +1,5 @@
 package org.bolabaden.outrider.dns;
 
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,9 +27,11 @@ public final class ZonePlanner {
     private static final Comparator<ZoneRecord> ORDER = Comparator.comparing(ZoneRecord::id);
 
     private final DesiredRecords wanted;
+    private final OwnRecords records;
 
-    private ZonePlanner(DesiredRecords wanted) {
+    private ZonePlanner(DesiredRecords wanted, List<ZoneRecord> all) {
         this.wanted = wanted;
+        this.records = new OwnRecords(wanted, all.stream().sorted(ORDER).toList());
     }
 
     /**
@@ -39,7 +40,16 @@ public final class ZonePlanner {
      * @param observed all address records of these names, as they were read after this node's last change
      */
     public static List<SetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed) {
-        ZonePlanner planner = new ZonePlanner(wanted);
+        return plan(wanted, observed, observed);
+    }
+
+    /**
+     * Plans as if the zone had only some of its records.
+     *
+     * @param all includes the records that must not be changed now, whose settings still count
+     */
+    static List<SetPlan> plan(DesiredRecords wanted, List<ZoneRecord> observed, List<ZoneRecord> all) {
+        ZonePlanner planner = new ZonePlanner(wanted, all);
         List<SetPlan> plans = new ArrayList<>();
         new TreeMap<>(wanted.wishes())
                 .forEach((key, wish) -> plans.add(planner.plan(
@@ -49,43 +59,15 @@ public final class ZonePlanner {
                                 .filter(record -> record.key().equals(key))
                                 .sorted(ORDER)
                                 .toList())));
-        return plans.stream().map(plan -> planner.proxiedAlike(plan, observed)).toList();
-    }
-
-    /**
-     * Reports nodes that differ in proxying, because one proxied record makes Cloudflare proxy all records of its name,
-     * whatever their type.
-     */
-    private SetPlan proxiedAlike(SetPlan plan, List<ZoneRecord> observed) {
-        return observed.stream()
-                .filter(record -> plan.standing() == Standing.PUBLISHED
-                        && !isOwn(record)
-                        && record.key().name().equals(plan.key().name())
-                        && record.proxied() != wanted.proxied())
-                .min(ORDER)
-                .map(
-                        other -> SetPlan.settled(
-                                plan.key(),
-                                Standing.REFUSED,
-                                "this node's record is there, but that of "
-                                        + other.mark()
-                                                .node()
-                                                .orElse(other.address().getHostAddress())
-                                        + (other.proxied() ? " is proxied" : " is not proxied")
-                                        + ", and Cloudflare proxies all of a name when one is; give all nodes the same dns.proxied"))
-                .orElse(plan);
+        return plans.stream().map(plan -> NameRules.applied(plan, wanted, all)).toList();
     }
 
     private SetPlan plan(RecordKey key, DesiredRecord wish, List<ZoneRecord> set) {
         return switch (wish) {
-            case DesiredRecord.Present present -> present(wish(key, present.address()), set);
+            case DesiredRecord.Present present -> present(records.created(key, present.address()), set);
             case DesiredRecord.Withdrawn withdrawn -> withdrawn(key, withdrawn, set);
             case DesiredRecord.Unknown unknown -> SetPlan.settled(key, Standing.UNKNOWN, unknown.reason());
         };
-    }
-
-    private ZoneRecord wish(RecordKey key, InetAddress address) {
-        return new ZoneRecord("", key, address, wanted.ttl(), wanted.proxied(), OwnerTag.of(wanted.node()));
     }
 
     private SetPlan present(ZoneRecord wish, List<ZoneRecord> set) {
@@ -130,12 +112,19 @@ public final class ZonePlanner {
                             + wish.address().getHostAddress()
                             + " that no node has marked as its own; dns.adopt: true takes it over");
         }
-        return SetPlan.changing(
-                wish.key(), List.of(become(other, wish, Purpose.ADOPT, "the record has this node's address")));
+        Change adoption = become(other, wish, Purpose.ADOPT, "the record has this node's address");
+        int excess = adoption.record().mark().leaving(true).text().length() - OwnerTag.LONGEST;
+        return excess > 0 && !other.mark().note().isEmpty()
+                ? SetPlan.settled(
+                        wish.key(),
+                        Standing.REFUSED,
+                        "the comment of the record with this node's address has no room for this node's mark; shorten it by "
+                                + excess + " characters")
+                : SetPlan.changing(wish.key(), List.of(adoption));
     }
 
     private SetPlan kept(ZoneRecord wish, ZoneRecord right, List<ZoneRecord> own, List<ZoneRecord> set) {
-        if (!right.saysTheSame(wish)) {
+        if (!right.saysTheSame(records.corrected(right, wish.address()))) {
             return SetPlan.changing(
                     wish.key(), List.of(become(right, wish, Purpose.CORRECT, "TTL or proxying is another")));
         }
@@ -173,13 +162,16 @@ public final class ZonePlanner {
                     ? SetPlan.changing(
                             key,
                             List.of(new Change.Create(
-                                    wish(key, wish.address().get()),
+                                    records.created(key, wish.address().get()),
                                     Purpose.RESCUE,
                                     "there is no record here at all; this node's is there although " + wish.reason())))
                     : SetPlan.settled(key, Standing.WITHDRAWN, wish.reason());
         }
         List<ZoneRecord> others = set.stream().filter(record -> !isOwn(record)).toList();
-        return others.stream().anyMatch(this::stays)
+        // The name would lose its proxy with its last proxied record.
+        boolean guards = own.stream()
+                .anyMatch(record -> record.proxied() && record.mark().preserve());
+        return others.stream().anyMatch(other -> stays(other) && (other.proxied() || !guards))
                 ? SetPlan.changing(
                         key, own.stream().map(record -> leave(record, wish)).toList())
                 : remaining(key, wish, own, others);
@@ -203,7 +195,7 @@ public final class ZonePlanner {
                     .<Change>map(extra -> new Change.Delete(extra, Purpose.TIDY, "this node has another record here"))
                     .toList();
             return extras.isEmpty()
-                    ? SetPlan.settled(key, Standing.LAST, "it is the last record, and stays although " + wish.reason())
+                    ? SetPlan.settled(key, Standing.LAST, last(others) + ", and stays although " + wish.reason())
                     : SetPlan.changing(key, extras);
         }
         Optional<String> first = others.stream()
@@ -227,12 +219,17 @@ public final class ZonePlanner {
                         "nobody else stays, so that this record does although " + wish.reason())));
     }
 
-    private static Change become(ZoneRecord before, ZoneRecord wish, Purpose purpose, String reason) {
-        return new Change.Update(
-                before,
-                new ZoneRecord(before.id(), wish.key(), wish.address(), wish.ttl(), wish.proxied(), wish.mark()),
-                purpose,
-                reason);
+    private String last(List<ZoneRecord> others) {
+        if (others.stream().anyMatch(this::stays)) {
+            return "it is the last proxied record";
+        }
+        return others.stream().anyMatch(record -> record.mark().node().isEmpty())
+                ? "it is the last record with a node's mark"
+                : "it is the last record";
+    }
+
+    private Change become(ZoneRecord before, ZoneRecord wish, Purpose purpose, String reason) {
+        return new Change.Update(before, records.corrected(before, wish.address()), purpose, reason);
     }
 
     private boolean isOwn(ZoneRecord record) {
@@ -244,8 +241,11 @@ public final class ZonePlanner {
                 && record.mark().node().filter(wanted.dead()::contains).isPresent();
     }
 
-    /** Returns whether other nodes may rely on the record: it is not leaving, and its node is not dead. */
+    /**
+     * Returns whether other nodes may rely on the record: it is a living node's, and not leaving. A record without a mark may lead out
+     * of the fleet, and no node would return to a name that has only such records.
+     */
     private boolean stays(ZoneRecord record) {
-        return !record.mark().leaving() && !isDead(record);
+        return record.mark().node().isPresent() && !record.mark().leaving() && !isDead(record);
     }
 }

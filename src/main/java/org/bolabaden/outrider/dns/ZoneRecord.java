@@ -10,9 +10,12 @@ import java.net.InetAddress;
  * @param proxied whether clients come through the provider's proxy, which then sets the TTL itself
  */
 public record ZoneRecord(String id, RecordKey key, InetAddress address, int ttl, boolean proxied, OwnerTag mark) {
-    /** Returns whether both records give resolvers the same answer. */
+    /** Returns whether both records give resolvers the same answer, and go on doing so. */
     boolean saysTheSame(ZoneRecord other) {
-        return address.equals(other.address) && proxied == other.proxied && (proxied || ttl == other.ttl);
+        return address.equals(other.address)
+                && proxied == other.proxied
+                && (proxied || ttl == other.ttl)
+                && mark.preserve() == other.mark.preserve();
     }
 
     ZoneRecord marked(OwnerTag other) {

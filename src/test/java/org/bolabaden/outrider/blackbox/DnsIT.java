@@ -87,6 +87,7 @@ class DnsIT {
     @Test
     void twoNodesAtTheSameInstantHaveARecordEachAndTouchNoOther() throws Exception {
         String byHand = api.put(NAME, "A", "198.51.100.1", "by hand");
+        api.put(NAME, "A", "203.0.113.3", "outrider node=node3");
         api.put(NAME, "TXT", "hello", "");
         Sidecar one = node(1, "");
         Sidecar two = node(2, "");
@@ -95,7 +96,7 @@ class DnsIT {
         one.awaitAnswer();
         two.awaitAnswer();
 
-        awaitRecords("198.51.100.1 by hand", "hello", own(1), own(2));
+        awaitRecords("198.51.100.1 by hand", "hello", own(1) + " preserve", own(2) + " preserve", own(3));
         awaitState(one, "published");
         assertThat(api.of("*.example.org")).containsExactlyInAnyOrder(own(1), own(2));
         assertThat(api.changes()).noneMatch(call -> call.contains(byHand)).hasSize(4);

@@ -41,8 +41,9 @@ class RulesTest {
         assertThat(OwnerTag.read(OwnerTag.of("node1").text())).isEqualTo(OwnerTag.of("node1"));
         assertThat(OwnerTag.read(OwnerTag.of("node1").leaving(true).text()))
                 .isEqualTo(OwnerTag.of("node1").leaving(true));
-        assertThat(OwnerTag.read("outrider node=node1 by Ada")).isEqualTo(OwnerTag.of("node1"));
-        assertThat(OwnerTag.read("made by outrider node=node1")).isEqualTo(OwnerTag.NONE);
+        assertThat(OwnerTag.read("outrider node=node1 by Ada").leaving(true).text())
+                .isEqualTo("outrider node=node1 leaving by Ada");
+        assertThat(OwnerTag.read("made by outrider node=node1").node()).isEmpty();
         assertThat(OwnerTag.read("")).isEqualTo(OwnerTag.NONE);
     }
 

@@ -48,7 +48,7 @@ class ZonePlannerPropertyTest {
             @ForAll boolean foreign) {
         SharedZone zone = new SharedZone();
         if (foreign) {
-            zone.with(new ZoneRecord("by-hand", Fleet.KEY, Member.ip(99), 300, true, OwnerTag.NONE));
+            withOthers(zone);
         }
         List<ZoneRecord> byHand = zone.records();
         Fleet fleet = new Fleet(zone);
@@ -65,6 +65,28 @@ class ZonePlannerPropertyTest {
 
         assertThat(fleet.settle()).as("comes to rest").isTrue();
         assertRight(fleet, zone, byHand);
+    }
+
+    /** A record by hand, beside that of a node which does nothing. Alone, it would keep the fleet out of the name. */
+    private static SharedZone withOthers(SharedZone zone) {
+        return zone.with(new ZoneRecord("by-hand", Fleet.KEY, Member.ip(99), 300, true, OwnerTag.NONE))
+                .with(new ZoneRecord("idle", Fleet.KEY, Member.ip(98), 300, true, OwnerTag.of("idle")));
+    }
+
+    @Property(tries = 1_000)
+    void aNameThatWasAdoptedWithItsProxyNeverGetsAnOpenRecord(@ForAll("happenings") List<Happening> happenings) {
+        SharedZone zone = new SharedZone()
+                .with(new ZoneRecord(
+                        "adopted", Fleet.KEY, Member.ip(1), 1, true, OwnerTag.read("outrider node=node1 preserve")));
+        Fleet fleet = new Fleet(zone);
+        NAMES.forEach(name -> fleet.join(name, NAMES.indexOf(name) + 1, false));
+
+        for (Happening happening : happenings) {
+            happen(fleet, happening);
+            assertThat(zone.records()).isNotEmpty().allMatch(ZoneRecord::proxied);
+        }
+        assertThat(fleet.settle()).isTrue();
+        assertThat(zone.records()).allMatch(ZoneRecord::proxied);
     }
 
     private static void happen(Fleet fleet, Happening happening) {
@@ -124,8 +146,7 @@ class ZonePlannerPropertyTest {
             @ForAll("happenings") List<Happening> happenings,
             @ForAll @net.jqwik.api.constraints.IntRange(min = 1, max = 4) int size,
             @ForAll @net.jqwik.api.constraints.IntRange(min = 2, max = 7) int every) {
-        SharedZone zone =
-                new SharedZone().with(new ZoneRecord("by-hand", Fleet.KEY, Member.ip(99), 300, true, OwnerTag.NONE));
+        SharedZone zone = withOthers(new SharedZone());
         List<ZoneRecord> byHand = zone.records();
         Fleet fleet = new Fleet(zone);
         for (int i = 0; i < size; i++) {

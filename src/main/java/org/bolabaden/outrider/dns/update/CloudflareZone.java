@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.dns.Change;
+import org.bolabaden.outrider.dns.OwnerTag;
 import org.bolabaden.outrider.dns.ZoneRecord;
 import org.bolabaden.outrider.http.HttpCaller;
 import org.bolabaden.outrider.registry.DnsSettings.Cloudflare;
@@ -33,8 +34,7 @@ final class CloudflareZone implements Zone {
     // never stops.
     private static final int MOST_PAGES = 100;
     private static final int AUTOMATIC_TTL = 1;
-    // The limit on a record's comment in Cloudflare's free plan. The other plans allow more.
-    private static final int LONGEST_COMMENT = 100;
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Cloudflare settings;
@@ -137,10 +137,13 @@ final class CloudflareZone implements Zone {
 
     private static String body(ZoneRecord record) throws ZoneException {
         String comment = record.mark().text();
-        if (comment.length() > LONGEST_COMMENT) {
+        if (comment.length() > OwnerTag.LONGEST && record.mark().note().isEmpty()) {
+            int longest = OwnerTag.LONGEST
+                    - (record.mark().preserve() ? "outrider node= leaving preserve" : "outrider node= leaving")
+                            .length();
             throw ZoneException.because(
-                    "this node's name is too long for the comment of a record, expected one of at most "
-                            + (LONGEST_COMMENT - "outrider node= leaving".length()) + " characters");
+                    "this node's name is too long for the comment of a record, expected one of at most " + longest
+                            + " characters");
         }
         ObjectNode body = JSON.createObjectNode();
         body.put("type", record.key().type().name());

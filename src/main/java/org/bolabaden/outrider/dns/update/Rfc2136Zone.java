@@ -145,7 +145,7 @@ final class Rfc2136Zone implements Zone {
                     .map(WireRecord::text)
                     .filter(text -> text.endsWith(" " + address.getHostAddress()))
                     .sorted()
-                    .map(OwnerTag::read)
+                    .map(text -> OwnerTag.read(text.substring(0, text.lastIndexOf(' '))))
                     .filter(one -> one.node().isPresent())
                     .findFirst()
                     .orElse(OwnerTag.NONE);

@@ -70,8 +70,10 @@ final class DnsSchema {
             Scalars.flag("proxied", false, "Have visitors come through Cloudflare's proxy.");
     private static final Key<AddressSource> ADDRESS =
             Key.required("address", DnsAddressSchema.FORM, "This node's public address, or where to find it.");
-    private static final Key<Boolean> ADOPT =
-            Scalars.flag("adopt", false, "Take over a record without a mark that has this node's address already.");
+    private static final Key<Boolean> ADOPT = Scalars.flag(
+            "adopt",
+            false,
+            "Take over a record without a mark that has this node's address already. It keeps its TTL, proxy and comment.");
     private static final Key<Duration> INTERVAL = Key.optional(
             "interval", Scalars.duration("1s", "1h"), Duration.ofMinutes(1), "How often the zone is read.");
 

@@ -113,7 +113,8 @@ class CloudflareZoneTest {
 
         assertThat(records)
                 .singleElement()
-                .satisfies(record -> assertThat(record.mark()).isEqualTo(new OwnerTag(Optional.of("node2"), true)));
+                .satisfies(record ->
+                        assertThat(record.mark()).isEqualTo(OwnerTag.of("node2").leaving(true)));
         assertThat(CloudflareZone.above("*.a.example.org")).containsExactly("a.example.org", "example.org");
     }
 

@@ -71,6 +71,10 @@ class PublicRecordsTest {
     }
 
     private DnsSettings settings(AddressSource address, Withdrawal withdrawal) {
+        return settings(address, withdrawal, false);
+    }
+
+    private DnsSettings settings(AddressSource address, Withdrawal withdrawal, boolean adopt) {
         return new DnsSettings(
                 new DnsSettings.Cloudflare(
                         URI.create(api.url()), Optional.of("example.org"), Optional.empty(), Path.of("no-secrets.env")),
@@ -79,7 +83,7 @@ class PublicRecordsTest {
                 Duration.ofMinutes(1),
                 false,
                 address,
-                false,
+                adopt,
                 Duration.ofMillis(300),
                 withdrawal);
     }
@@ -143,7 +147,7 @@ class PublicRecordsTest {
         records.follow(Optional.of(
                 settings(written(), new Withdrawal(true, Optional.empty(), Optional.of(Duration.ofMinutes(10))))));
 
-        awaitRecords("203.0.113.1 outrider node=node1", "203.0.113.3 outrider node=node3", "203.0.113.4");
+        awaitRecords("203.0.113.1 outrider node=node1 preserve", "203.0.113.3 outrider node=node3", "203.0.113.4");
         awaitEvent("dns_peer_withdrawn");
     }
 
@@ -273,5 +277,28 @@ class PublicRecordsTest {
         int asked = api.calls().size();
 
         await().during(Duration.ofSeconds(3)).until(() -> api.calls().size() == asked);
+    }
+
+    @Test
+    void anAdoptedRecordKeepsItsProxyAndItsComment() {
+        api.proxy(api.put(NAME, "A", "203.0.113.1", "behind the firewall"), true);
+
+        records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT, true)));
+
+        awaitRecords("203.0.113.1 outrider node=node1 preserve behind the firewall");
+        await().atMost(PATIENCE).until(() -> records.status().orElseThrow().isRight());
+        assertThat(api.records()).allMatch(record -> record.path("proxied").asBoolean());
+        assertThat(api.changes()).hasSize(1);
+    }
+
+    @Test
+    void aNameThatLeadsOutOfTheFleetIsLeftAloneAndNamed() {
+        api.put(NAME, "AAAA", "2001:db8::80", "");
+
+        records.follow(Optional.of(settings(written(), Withdrawal.DEFAULT, true)));
+
+        awaitComplaint("www.example.org A: the name leads to 2001:db8:0:0:0:0:0:80");
+        awaitEvent("dns_refused");
+        assertThat(api.changes()).isEmpty();
     }
 }

@@ -213,4 +213,27 @@ class Rfc2136ZoneTest {
         assertThat(sets).extracting(set -> set.plan().standing().word()).containsExactly("refused", "changing");
         assertThat(sets.getFirst().plan().reason()).contains("CNAME");
     }
+
+    private static List<DnsStatus.OfSet> settle(String name, String node, String address) throws Exception {
+        DesiredRecord wish = new DesiredRecord.Present(InetAddress.ofLiteral(address));
+        DesiredRecords wanted =
+                new DesiredRecords(node, Map.of(new RecordKey(name, RecordType.A), wish), 60, false, true, Set.of());
+        return new ZoneUpdate(zone(), List.of(name), () -> wanted, ZonePlanner::plan, new RemovedNode("", _ -> {}))
+                .run();
+    }
+
+    @Test
+    void aNameGetsNoRecordUntilOneOfItsOwnIsAdoptedAndThenKeepsItsTtl() throws Exception {
+        String name = "kept.example.org";
+        create(zone(), record(name, "203.0.113.1", 3600, OwnerTag.NONE));
+
+        List<DnsStatus.OfSet> before = settle(name, "node2", "203.0.113.2");
+        settle(name, "node1", "203.0.113.1");
+        settle(name, "node2", "203.0.113.2");
+
+        assertThat(before.getFirst().plan().reason()).contains("leads to 203.0.113.1");
+        assertThat(zone().records(List.of(name)))
+                .extracting(record -> record.ttl() + " " + record.mark().text())
+                .containsExactlyInAnyOrder("3600 outrider node=node1 preserve", "3600 outrider node=node2 preserve");
+    }
 }
