@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -86,7 +87,18 @@ public final class AtomicFile {
      * @throws IOException when the directory cannot be written, or the disk is full; the old file is untouched
      */
     public static void replaceUsersFile(Path file, byte[] content, Path like) throws IOException {
-        Set<PosixFilePermission> mode = Files.exists(like) ? Files.getPosixFilePermissions(like) : READABLE;
+        replaceUsersFile(file, content, like, UnaryOperator.identity());
+    }
+
+    /**
+     * Works like {@link #replaceUsersFile(Path, byte[], Path)}, with a mode that is changed before the file appears.
+     *
+     * @throws IOException when the directory cannot be written, or the disk is full; the old file is untouched
+     */
+    public static void replaceUsersFile(
+            Path file, byte[] content, Path like, UnaryOperator<Set<PosixFilePermission>> change) throws IOException {
+        Set<PosixFilePermission> mode =
+                change.apply(Files.exists(like) ? Files.getPosixFilePermissions(like) : READABLE);
         Path target = target(file);
         try (Pending pending = new Pending(
                 Files.createTempFile(directory(target), "." + target.getFileName() + MARK, SUFFIX), target)) {

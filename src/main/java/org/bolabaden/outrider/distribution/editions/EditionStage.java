@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -108,6 +109,7 @@ public final class EditionStage implements Stage {
                 finish();
                 noteEdit();
                 catchUp();
+                noteReaders();
             }
             fault = Optional.empty();
             return wanted.getAsBoolean() ? PACE : AFTER_FAULT;
@@ -129,11 +131,22 @@ public final class EditionStage implements Stage {
             try {
                 LoadedRegistry loaded = files.load(running.settings());
                 if (loaded.registry().version().equals(version)) {
-                    replica.note(loaded);
+                    replica.note(loaded, running.settings());
                 }
             } catch (ConfigurationException editedAgain) {
                 // The files were edited again and now have a mistake. The registry's regular reload reports it.
             }
+        }
+    }
+
+    /**
+     * Passes a chmod on, but only while the peers have this node's version. A node that is behind, as after its start, would else make its
+     * old files the newest.
+     */
+    private void noteReaders() throws IOException {
+        Optional<Edition> own = replica.edition();
+        if (own.isPresent() && Set.copyOf(peers.editions().values()).equals(Set.of(own.get()))) {
+            replica.noteReaders(registry.running().settings());
         }
     }
 

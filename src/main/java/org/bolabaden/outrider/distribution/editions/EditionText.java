@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Base64;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.bolabaden.outrider.observe.Worded;
 import org.bolabaden.outrider.registry.Edition;
 
 /** Encodes {@link EditionFiles} as one text for the disk and for peers: JSON, compressed by gzip, in base64. */
@@ -39,6 +41,8 @@ final class EditionText {
         ObjectNode contents = root.putObject("files");
         files.contents()
                 .forEach((name, bytes) -> contents.put(name, Base64.getEncoder().encodeToString(bytes)));
+        ObjectNode readers = root.putObject("readers");
+        files.readers().forEach((name, who) -> readers.put(name, who.word()));
         byte[] json = JSON.writeValueAsBytes(root);
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(packed)) {
@@ -75,6 +79,11 @@ final class EditionText {
         root.path("files")
                 .forEachEntry(
                         (name, bytes) -> contents.put(name, Base64.getDecoder().decode(bytes.asText())));
+        Map<String, Readers> readers = new TreeMap<>();
+        root.path("readers")
+                .forEachEntry((name, who) -> readers.put(
+                        name, Worded.of(Readers.values(), who.asText()).orElse(Readers.OWNER)));
+        readers.keySet().retainAll(contents.keySet());
         return new EditionFiles(
                 Edition.parse(root.path("edition").asText()),
                 root.path("ancestors")
@@ -83,6 +92,7 @@ final class EditionText {
                         .map(one -> Edition.parse(one.asText()))
                         .toList(),
                 root.path("source").asText(),
-                contents);
+                contents,
+                readers);
     }
 }

@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.registry.DistributionSettings;
 import org.bolabaden.outrider.registry.Edition;
@@ -25,6 +28,9 @@ final class Replica {
     private final Path held;
     private final Path incoming;
     private volatile Optional<Edition> edition;
+    // The readers of the saved edition's files, for a comparison that does not unpack the edition. Empty until the
+    // first comparison.
+    private Map<String, Readers> readers = Map.of();
 
     /**
      * Reads the registry version that an earlier process saved. Without one, the node's files will become the first
@@ -47,14 +53,54 @@ final class Replica {
     }
 
     /** Saves the loaded registry as a new version to offer to peers, if it differs from the saved one. */
-    void note(LoadedRegistry loaded) throws IOException {
+    void note(LoadedRegistry loaded, NodeSettings settings) throws IOException {
         if (edition.filter(known -> known.version().equals(loaded.registry().version()))
                 .isEmpty()) {
-            EditionFiles next =
-                    read(held).map(before -> before.editedTo(loaded)).orElseGet(() -> EditionFiles.found(loaded));
-            AtomicFile.keep(held, EditionText.write(next).getBytes(StandardCharsets.US_ASCII));
-            edition = Optional.of(next.edition());
+            Map<String, Readers> now = new TreeMap<>();
+            for (String name : loaded.contents().keySet()) {
+                now.put(name, Readers.of(base(settings), name));
+            }
+            save(read(held)
+                    .map(before -> before.editedTo(loaded, now))
+                    .orElseGet(() -> EditionFiles.found(loaded, now)));
         }
+    }
+
+    /**
+     * Saves a new version for the peers if the user has closed a file to some of its readers. The first call also closes the files that
+     * an earlier release has left more open than the saved version says.
+     */
+    void noteReaders(NodeSettings settings) throws IOException {
+        if (readers.isEmpty() || !readers.equals(fewest(readers.keySet(), readers, settings))) {
+            EditionFiles own = own();
+            Map<String, Readers> now = fewest(own.contents().keySet(), own.readers(), settings);
+            for (Map.Entry<String, Readers> file : now.entrySet()) {
+                new EditionWriter(base(settings)).close(file.getKey(), file.getValue());
+            }
+            if (!now.equals(own.readers())) {
+                save(own.readBy(now));
+            }
+            readers = now;
+        }
+    }
+
+    private static Map<String, Readers> fewest(Set<String> names, Map<String, Readers> known, NodeSettings settings)
+            throws IOException {
+        Map<String, Readers> now = new TreeMap<>();
+        for (String name : names) {
+            now.put(name, Readers.of(base(settings), name).and(known.getOrDefault(name, Readers.EVERYBODY)));
+        }
+        return now;
+    }
+
+    private void save(EditionFiles next) throws IOException {
+        AtomicFile.keep(held, EditionText.write(next).getBytes(StandardCharsets.US_ASCII));
+        edition = Optional.of(next.edition());
+        readers = next.readers();
+    }
+
+    private static Path base(NodeSettings settings) {
+        return settings.source().toAbsolutePath().resolveSibling("").normalize();
     }
 
     /**
@@ -91,8 +137,7 @@ final class Replica {
         Optional<Replacement> done = Optional.empty();
         if (next.isPresent()) {
             EditionFiles before = own.orElseThrow();
-            EditionWriter writer = new EditionWriter(
-                    settings.source().toAbsolutePath().resolveSibling("").normalize());
+            EditionWriter writer = new EditionWriter(base(settings));
             done = Optional.of(new Replacement(
                     before.edition(),
                     next.get().edition(),
@@ -100,6 +145,7 @@ final class Replica {
                     writer.replace(before, next.get())));
             AtomicFile.keep(held, Files.readAllBytes(incoming));
             edition = Optional.of(next.get().edition());
+            readers = next.get().readers();
         }
         Files.deleteIfExists(incoming);
         return done;

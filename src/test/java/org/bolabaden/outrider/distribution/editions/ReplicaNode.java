@@ -61,7 +61,7 @@ final class ReplicaNode {
     void note() throws IOException {
         replica.finish(settings());
         try {
-            replica.note(files.load(settings()));
+            replica.note(files.load(settings()), settings());
         } catch (ConfigurationException broken) {
             // Files with a mistake are not passed on.
         }

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.bolabaden.outrider.registry.Edition;
@@ -36,7 +37,8 @@ class ReplicaTest {
         SortedMap<String, byte[]> contents = new TreeMap<>();
         contents.put("services.yaml", first.getBytes(StandardCharsets.UTF_8));
         contents.put(name, content.getBytes(StandardCharsets.UTF_8));
-        return EditionText.write(new EditionFiles(new Edition(9, 1, "abc"), List.of(), "services.yaml", contents));
+        return EditionText.write(
+                new EditionFiles(new Edition(9, 1, "abc"), List.of(), "services.yaml", contents, Map.of()));
     }
 
     private void assertRefused(String text, String words) throws IOException {
