@@ -8,9 +8,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.DiscoveryStatus;
-import org.bolabaden.outrider.discovery.ShownRule;
 import org.bolabaden.outrider.discovery.WrittenService;
 import org.bolabaden.outrider.discovery.passthrough.PassedName;
+import org.bolabaden.outrider.observe.ShownRule;
 import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.RouteGuard;
@@ -148,7 +148,8 @@ public final class DiscoveredJson {
                 Stream.concat(
                                 stages.containers().notReached().stream()
                                         .map(one -> new Home(one.container(), one.label(), one.reason())),
-                                status.home().stream().map(home -> new Home(home.router(), home.rule(), home.reason())))
+                                status.home().stream()
+                                        .map(home -> new Home(home.router(), ShownRule.of(home.rule()), home.reason())))
                         .distinct()
                         .toList(),
                 status.on() ? applications(stages) : List.of(),
@@ -178,7 +179,7 @@ public final class DiscoveredJson {
                 one.name().host(),
                 one.name().port(),
                 one.kind().name().toLowerCase(Locale.ROOT),
-                one.rule(),
+                ShownRule.of(one.rule()),
                 names(one.nodes()),
                 one.servedBy().map(NodeName::value),
                 one.reason());

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.observe.ShownRule;
 import org.bolabaden.outrider.render.Preview;
 
 /** Prints the files that would be written, or their differences from the files on disk. */
@@ -19,7 +22,9 @@ record PreviewPrinter(Terminal terminal, boolean diff) {
         preview.problems().forEach(problem -> terminal.remark(terminal.bad(problem)));
         preview.held().ifPresent(reason -> terminal.remark("warning: " + reason));
         if (diff) {
-            preview.diff().lines().forEach(line -> terminal.print(coloured(line) + System.lineSeparator()));
+            preview.diff()
+                    .lines()
+                    .forEach(line -> terminal.print(coloured(ShownRule.of(line)) + System.lineSeparator()));
         } else {
             preview.text().ifPresent(text -> {
                 terminal.remark(terminal.faint(
@@ -28,6 +33,10 @@ record PreviewPrinter(Terminal terminal, boolean diff) {
             });
         }
         terminal.out().flush();
+    }
+
+    private static String shown(String file) {
+        return Stream.of(file.split("\n", -1)).map(ShownRule::of).collect(Collectors.joining("\n"));
     }
 
     private String coloured(String line) {
@@ -42,14 +51,14 @@ record PreviewPrinter(Terminal terminal, boolean diff) {
         };
     }
 
-    static ArrayNode json(List<Preview> previews) {
+    static ArrayNode json(List<Preview> previews, boolean diff) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         for (Preview preview : previews) {
             ObjectNode node = list.addObject()
                     .put("output", preview.template().output().toString())
                     .put("template", preview.template().input())
                     .put("differs", !preview.diff().isEmpty());
-            preview.text().ifPresent(text -> node.put("text", text));
+            preview.text().ifPresent(text -> node.put("text", diff ? shown(text) : text));
             preview.problems().forEach(node.putArray("problems")::add);
             preview.held().ifPresent(reason -> node.put("held", reason));
         }

@@ -65,7 +65,8 @@ final class RenderCommand extends JsonCommand {
         });
         boolean differs =
                 diff && previews.stream().anyMatch(preview -> !preview.diff().isEmpty());
-        int exit = tell(PreviewPrinter.json(previews), !differs, to -> new PreviewPrinter(to, diff).print(previews));
+        int exit =
+                tell(PreviewPrinter.json(previews, diff), !differs, to -> new PreviewPrinter(to, diff).print(previews));
         return previews.stream().allMatch(preview -> preview.problems().isEmpty()) ? exit : BAD_USAGE;
     }
 

@@ -3,6 +3,7 @@ package org.bolabaden.outrider.discovery;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.observe.ShownRule;
 import org.bolabaden.outrider.ownership.Claim;
 import org.bolabaden.outrider.ownership.Refusal;
 import org.bolabaden.outrider.registry.Forwarding;

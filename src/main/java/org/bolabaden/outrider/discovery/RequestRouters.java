@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.RequestTaker.OfService;
 import org.bolabaden.outrider.discovery.RequestTaker.OtherRouter;
+import org.bolabaden.outrider.observe.ShownRule;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.Forwarding;
 import org.bolabaden.outrider.registry.NodeName;

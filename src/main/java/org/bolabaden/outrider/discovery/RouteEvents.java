@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.observe.Event;
+import org.bolabaden.outrider.observe.ShownRule;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.ServiceName;
 

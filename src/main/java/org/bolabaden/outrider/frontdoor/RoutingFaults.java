@@ -4,8 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.bolabaden.outrider.frontdoor.RouterTable.Fate;
 import org.bolabaden.outrider.observe.PrintableText;
+import org.bolabaden.outrider.observe.ShownRule;
 import org.bolabaden.outrider.traefik.model.Protocol;
 import org.bolabaden.outrider.traefik.model.Router;
 
@@ -18,6 +20,7 @@ import org.bolabaden.outrider.traefik.model.Router;
  */
 record RoutingFaults(Path file, Predicate<String> written, List<String> unreadable) {
     private static final int LONGEST_ERROR = 200;
+    private static final Pattern ABOUT_A_RULE = Pattern.compile("\\b(rule|matcher|regexp)\\b");
 
     Optional<DoorFault> of(ServedName name, Fate fate) {
         return switch (fate) {
@@ -51,9 +54,11 @@ record RoutingFaults(Path file, Predicate<String> written, List<String> unreadab
 
     private static DoorFault disabled(Router router) {
         String errors = String.join("; ", router.definition().at("error").texts());
-        // Hide Traefik's error text if it quotes the router's rule, since a rule may contain a secret.
-        String message =
-                errors.contains(router.ruleText()) ? "its rule is wrong" : PrintableText.line(errors, LONGEST_ERROR);
+        // Traefik's error about a rule may quote the rule, or a single value of it, and a value may be a secret.
+        boolean ofRule = errors.contains(router.ruleText())
+                || (ABOUT_A_RULE.matcher(errors).find()
+                        && !ShownRule.of(router.ruleText()).equals(router.ruleText()));
+        String message = ofRule ? "its rule is wrong" : PrintableText.line(errors, LONGEST_ERROR);
         return new DoorFault(
                 "disabled",
                 "a router that Traefik has disabled",

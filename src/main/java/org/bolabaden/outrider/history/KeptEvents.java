@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.EventJson;
 import org.bolabaden.outrider.observe.EventLog;
 import org.bolabaden.outrider.observe.RecordedEvent;
+import org.bolabaden.outrider.observe.ShownRule;
 import org.jspecify.annotations.Nullable;
 
 /** The recent events, of this process and of those before it. */
@@ -37,11 +39,19 @@ final class KeptEvents {
             earlier = journal.newestFirst("")
                     .filter(KeptEvents::isEvent)
                     .limit(EventLog.REMEMBERED)
-                    .map(JsonNode::toString)
+                    .map(KeptEvents::shown)
                     .toList()
                     .reversed();
         }
         return earlier;
+    }
+
+    /** An earlier release may have stored the values of a rule. */
+    private static String shown(JsonNode line) {
+        if (line instanceof ObjectNode event && event.path("reason").isTextual()) {
+            event.put("reason", ShownRule.of(event.path("reason").asText()));
+        }
+        return line.toString();
     }
 
     private static boolean isEvent(JsonNode line) {

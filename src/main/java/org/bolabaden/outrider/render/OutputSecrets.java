@@ -18,7 +18,7 @@ import org.bolabaden.outrider.secret.SecretFile;
 final class OutputSecrets {
     // Finds Header and Query matchers in a Traefik rule. Their values may be secrets, such as a key that bypasses a
     // login.
-    private static final Pattern ASKS_FOR_VALUE = Pattern.compile("\\b(Header|Query)(Regexp)?\\(`[A-Za-z0-9_-]+`,");
+    private static final Pattern ASKS_FOR_VALUE = Pattern.compile("\\b(Header|Query)(Regexp)?\\(`[^`]+`,");
     // Only the running sidecar knows the secret that Traefik sends to HAProxy for a hop, so lint looks for the header
     // that carries it.
     private static final List<String> OF_HOP = List.of("X-Outrider-To:", "req.fhdr(x-outrider-to)");

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.observe.PrintableText;
 import org.bolabaden.outrider.observe.ProgramOutput;
 import org.bolabaden.outrider.observe.QuotableText;
+import org.bolabaden.outrider.observe.ShownRule;
 
 /** A value of a YAML file with its line number. Aliases and merge keys are already resolved. */
 sealed interface Value {
@@ -33,7 +34,7 @@ sealed interface Value {
 
         /** Returns a rule or a regular expression for a message, which has to quote it to be understood. */
         String expression() {
-            return "'" + PrintableText.line(ProgramOutput.ofAny().shown(text), LONGEST_SHOWN) + "'";
+            return "'" + PrintableText.line(ProgramOutput.ofAny().shown(ShownRule.of(text)), LONGEST_SHOWN) + "'";
         }
     }
 
