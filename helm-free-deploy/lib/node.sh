@@ -102,6 +102,8 @@ make_files() {
     if [ ! -e "$ROOT$etc/traefik/default.pem" ]; then default_certificate; fi | put_once 0600 0:0 "$etc/traefik/default.pem"
     fill traefik/traefik.yml.in | for_discovery | for_present_traefik | for_orderer |
         put_merged traefik/traefik.yml.in "$etc/traefik/traefik.yml"
+    API_KEY=$(random) awk '{ sub(/@API_KEY@/, ENVIRON["API_KEY"]); print }' "$HERE/traefik/dynamic/bolabaden-api.yaml.in" |
+        put_once 0640 0:65532 "$etc/traefik/dynamic/bolabaden-api.yaml"
     fill traefik/dynamic/certificates.yaml.in | for_orderer |
         put_merged traefik/dynamic/certificates.yaml.in "$etc/traefik/dynamic/certificates.yaml"
     put_merged haproxy/base.cfg "$etc/haproxy/base.cfg" <"$HERE/haproxy/base.cfg"
