@@ -16,19 +16,16 @@ import org.bolabaden.outrider.traefik.model.EntryPoint;
  */
 public record FleetAddresses(String own, List<String> nodes, Optional<String> subnet) {
     /**
-     * Adds to {@code lacks} the changes that the entry point needs for the PROXY protocol between the nodes. The
+     * Adds to {@code lacks} the changes that the entry point needs to learn a visitor's address by either hop. The
      * addresses that it already trusts are kept.
      */
     void check(EntryPoint entryPoint, Lacks lacks) {
         String name = entryPoint.name();
-        List<String> trusted = entryPoint.proxyProtocol().trustedIps();
-        List<String> missing =
-                nodes.stream().filter(node -> !isIn(node, trusted)).toList();
-        if (!missing.isEmpty()) {
-            List<String> all = Stream.concat(
-                            trusted.stream(), subnet.map(Stream::of).orElseGet(missing::stream))
-                    .toList();
-            lacks.settings.add(LackedSetting.list(all, "entryPoints", name, "proxyProtocol", "trustedIPs"));
+        Optional<LackedSetting> proxy = trusting(name, "proxyProtocol", entryPoint.proxyProtocol());
+        proxy.ifPresent(lacks.settings::add);
+        // A Traefik that takes the PROXY hop works without this, so "outrider lint" is left to tell of it there.
+        if (proxy.isPresent() && !entryPoint.forwardedHeaders().insecure()) {
+            trusting(name, "forwardedHeaders", entryPoint.forwardedHeaders()).ifPresent(lacks.settings::add);
         }
         if (entryPoint.proxyProtocol().insecure()) {
             lacks.removals.add(List.of("entryPoints", name, "proxyProtocol", "insecure"));
@@ -38,6 +35,19 @@ public record FleetAddresses(String own, List<String> nodes, Optional<String> su
         if (entryPoint.notAppendXForwardedFor()) {
             lacks.removals.add(List.of("entryPoints", name, "forwardedHeaders", "notAppendXForwardedFor"));
         }
+    }
+
+    /** Returns the list of trusted addresses with the nodes added; empty if it has them all. */
+    private Optional<LackedSetting> trusting(String entryPoint, String key, EntryPoint.Trust trust) {
+        List<String> missing =
+                nodes.stream().filter(node -> !isIn(node, trust.trustedIps())).toList();
+        if (missing.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> all = Stream.concat(
+                        trust.trustedIps().stream(), subnet.map(Stream::of).orElseGet(missing::stream))
+                .toList();
+        return Optional.of(LackedSetting.list(all, "entryPoints", entryPoint, key, "trustedIPs"));
     }
 
     /**

@@ -129,6 +129,8 @@ final class ChallengeRelay implements AutoCloseable {
         RequestOptions request = HttpCaller.request(HttpMethod.GET, edge.resolve(ChallengeRouters.PATH + token))
                 .putHeader("Host", host)
                 .putHeader(Hops.HEADER, Hops.LAST)
+                // This is no node's mark, which a challenge does not need: it only makes the other two headers count.
+                .putHeader(Hops.MARK, Hops.MARK_PREFIX + "challenge")
                 .putHeader(ChallengeRouters.HEADER, answerer);
         openRequests.incrementAndGet();
         return caller.send(request, "", new HttpClientOptions())

@@ -77,11 +77,9 @@ final class DoorRouters {
      * them all.
      */
     boolean isRedirected(Router router) {
-        long redirect = door.definition()
-                .at("http", "redirections", "entryPoint", "priority")
-                .node()
-                .asLong(Long.MAX_VALUE);
-        return works(router) && isAt(router, door) && door.redirect().isPresent() && router.priority() < redirect;
+        return works(router)
+                && isAt(router, door)
+                && router.priority() < door.redirectPriority().orElse(Long.MIN_VALUE);
     }
 
     /**

@@ -3,9 +3,11 @@ package org.bolabaden.outrider.discovery;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.bolabaden.outrider.discovery.ways.Links;
 import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.NodeMark;
 
 /**
  * The settings of a node's Traefik that decide which hop other nodes may use, and how this node's own routers must
@@ -18,6 +20,7 @@ import org.bolabaden.outrider.registry.EdgeScheme;
  * @param tlsOptions the names of the TLS options that its files define and that ask for no client certificate
  * @param doors the entry points for visitors
  * @param links which other nodes' edges the node does not reach directly
+ * @param mark the mark of the node's requests; empty if its release sends none
  */
 public record EdgeFacts(
         boolean provable,
@@ -26,7 +29,8 @@ public record EdgeFacts(
         List<WideRouter> wide,
         List<String> tlsOptions,
         Map<EdgeScheme, Door> doors,
-        Links links) {
+        Links links,
+        Optional<NodeMark> mark) {
 
     public EdgeFacts {
         wide = List.copyOf(wide);
@@ -34,8 +38,24 @@ public record EdgeFacts(
         doors = Collections.unmodifiableMap(new TreeMap<>(doors));
     }
 
+    /** Creates the facts of a node that has no mark yet. */
+    public EdgeFacts(
+            boolean provable,
+            boolean quiet,
+            boolean carries,
+            List<WideRouter> wide,
+            List<String> tlsOptions,
+            Map<EdgeScheme, Door> doors,
+            Links links) {
+        this(provable, quiet, carries, wide, tlsOptions, doors, links, Optional.empty());
+    }
+
     EdgeFacts with(Links other) {
-        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, doors, other);
+        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, doors, other, mark);
+    }
+
+    EdgeFacts with(NodeMark own) {
+        return new EdgeFacts(provable, quiet, carries, wide, tlsOptions, doors, links, Optional.of(own));
     }
 
     /**

@@ -12,6 +12,7 @@ import org.bolabaden.outrider.discovery.ways.Links;
 import org.bolabaden.outrider.registry.AddressRange;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.HostName;
+import org.bolabaden.outrider.registry.NodeMark;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.traefik.model.Protocol;
 import org.bolabaden.outrider.traefik.model.Rule;
@@ -24,6 +25,7 @@ final class EdgeFactsJson {
 
     static void write(EdgeFacts facts, ObjectNode into) {
         into.put("provable", facts.provable()).put("quiet", facts.quiet()).put("carries", facts.carries());
+        facts.mark().ifPresent(mark -> into.put("mark", mark.secret()));
         ArrayNode wide = into.putArray("wide_routers");
         facts.wide()
                 .forEach(router -> wide.addObject()
@@ -65,7 +67,8 @@ final class EdgeFactsJson {
                         .toList(),
                 names(from.path("tls_options")),
                 doors,
-                links(from)));
+                links(from),
+                NodeMark.parse(from.path("mark").asText())));
     }
 
     private static Links links(JsonNode from) {

@@ -20,7 +20,7 @@ record HopAdvice(HopChoices fleet) {
                 .toList();
         return Stream.of(
                         byHeaders.stream().flatMap(this::proxyLine),
-                        byHeaders.stream().flatMap(this::trustedIps),
+                        Stream.of(EdgeScheme.values()).filter(this::isUsed).flatMap(this::trustedIps),
                         byHeaders.stream()
                                 .limit(1)
                                 .flatMap(any -> Stream.concat(Stream.of(applications()), limits(edge))),
@@ -84,10 +84,8 @@ record HopAdvice(HopChoices fleet) {
      * first container.
      */
     private boolean isUsed(EdgeScheme scheme) {
-        boolean redirects =
-                fleet.own().filter(said -> said.entryPoints().redirects()).isPresent();
         return !fleet.ownEntryPoint(scheme).isEmpty()
-                && (scheme == EdgeScheme.HTTPS || (!redirects && fleet.hasRoutes(fleet.self(), scheme)));
+                && (scheme == EdgeScheme.HTTPS || fleet.hasRoutes(fleet.self(), scheme));
     }
 
     /**
@@ -135,10 +133,12 @@ record HopAdvice(HopChoices fleet) {
         String all = Stream.concat(trusted.stream(), fleet.nodes().ofAll().stream())
                 .distinct()
                 .collect(Collectors.joining(","));
-        return Stream.of(
-                        "applications see another node in place of the visitor who comes by it: give Traefik --entryPoints."
-                                + fleet.ownEntryPoint(scheme) + ".forwardedHeaders.trustedIPs=" + all)
-                .filter(any -> !fleet.nodes().areAllIn(trusted));
+        if (fleet.nodes().peers().isEmpty() || fleet.nodes().areAllIn(trusted)) {
+            return Stream.empty();
+        }
+        return Stream.of((comesByHeaders(scheme) ? "" : "while another node's HAProxy is down, ")
+                + "applications see another node in place of the visitor who comes by it: give Traefik --entryPoints."
+                + fleet.ownEntryPoint(scheme) + ".forwardedHeaders.trustedIPs=" + all);
     }
 
     private String applications() {

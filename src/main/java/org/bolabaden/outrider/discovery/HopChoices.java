@@ -17,10 +17,13 @@ import org.bolabaden.outrider.names.HostResolver;
 import org.bolabaden.outrider.registry.AddressRange;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.FleetMarks;
 import org.bolabaden.outrider.registry.Forwarding;
+import org.bolabaden.outrider.registry.NodeMark;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides by which hop this node may reach each other node, and which routes may go by headers. Pure.
@@ -34,15 +37,31 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
 
     static HopChoices of(
             NodeSettings settings, Registry registry, Map<NodeName, NodeOffers> nodeOffers, KnownHops known) {
-        return new HopChoices(
-                registry.nameOf(settings.node()),
-                new PeerEdges(settings, registry, known.resolved()).accepted(nodeOffers),
-                NodeAddresses.of(settings, registry, known.resolved()),
-                known);
+        NodeName self = registry.nameOf(settings.node());
+        Map<NodeName, NodeOffers> offers =
+                new TreeMap<>(new PeerEdges(settings, registry, known.resolved()).accepted(nodeOffers));
+        if (redirects(offers.get(self))) {
+            offers.replaceAll((_, one) -> one.withoutRedirects());
+        }
+        return new HopChoices(self, offers, NodeAddresses.of(settings, registry, known.resolved()), known);
+    }
+
+    private static boolean redirects(@Nullable NodeOffers offers) {
+        return offers != null && offers.entryPoints().redirects();
     }
 
     Optional<NodeOffers> own() {
         return Optional.ofNullable(offers.get(self));
+    }
+
+    Optional<NodeMark> ownMark() {
+        return own().flatMap(NodeOffers::mark);
+    }
+
+    FleetMarks marks() {
+        List<NodeMark> all =
+                offers.values().stream().flatMap(one -> one.mark().stream()).toList();
+        return new FleetMarks(ownMark(), ownMark().isPresent() && all.size() == offers.size() ? all : List.of());
     }
 
     /** Whether this node is set up to pass requests on by the PROXY hop. */
@@ -60,12 +79,12 @@ record HopChoices(NodeName self, Map<NodeName, NodeOffers> offers, NodeAddresses
     }
 
     /**
-     * Returns the entry points of the other nodes. The plain ones are left out if this node redirects all plain
-     * requests itself.
+     * Returns the entry points of the other nodes. The plain ones are left out while this node redirects plain
+     * requests itself, and no node has a router for them.
      */
     Stream<NodeDoor> doors() {
-        boolean redirects =
-                own().filter(nodeOffers -> nodeOffers.entryPoints().redirects()).isPresent();
+        boolean redirects = redirects(offers.get(self))
+                && offers.keySet().stream().noneMatch(node -> hasRoutes(node, EdgeScheme.HTTP));
         return offers.keySet().stream()
                 .filter(node -> !node.equals(self))
                 .flatMap(node -> Stream.of(EdgeScheme.values()).map(scheme -> new NodeDoor(node, scheme)))

@@ -10,6 +10,7 @@ import org.bolabaden.outrider.discovery.passthrough.PassedOffers;
 import org.bolabaden.outrider.discovery.ways.Links;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
+import org.bolabaden.outrider.registry.NodeMark;
 
 /**
  * The description of a node's Traefik that the node sends to its peers. Immutable.
@@ -69,11 +70,26 @@ public record NodeOffers(
         return new NodeOffers(edge, plainEdge, entryPoints, List.of(), List.of(), List.of(), readTimeout, facts);
     }
 
+    /** Returns these offers for a node that redirects plain HTTP itself, and so need not ask for the owner's redirection. */
+    NodeOffers withoutRedirects() {
+        if (!entryPoints.redirects()) {
+            return this;
+        }
+        List<OfferedRoute> served =
+                routes.stream().map(OfferedRoute::withoutRedirect).toList();
+        return new NodeOffers(edge, plainEdge, entryPoints, served, closed, home, readTimeout, facts, passed);
+    }
+
     /** Returns the URL of the node's entry point for that scheme; empty if it has none. */
     Optional<URI> edge(EdgeScheme scheme) {
         return Stream.concat(plainEdge.stream(), Stream.of(edge))
                 .filter(url -> scheme.word().equals(url.getScheme()))
                 .findFirst();
+    }
+
+    /** Returns the mark of the node's requests; empty if its release sends none. */
+    Optional<NodeMark> mark() {
+        return facts.flatMap(EdgeFacts::mark);
     }
 
     /** Returns the node's report of its links to the other nodes. */

@@ -170,15 +170,19 @@ final class OfferCollector {
 
     /**
      * Adds plain HTTP to an HTTPS route if this node's entry point redirects to HTTPS, so that visitors of other nodes
-     * get the redirect too. A route whose own HTTP router outranks the redirect is left unchanged, with that router's
-     * conditions for forwarding.
+     * get the redirect too. A route whose own HTTP router outranks the redirect keeps that router's conditions for
+     * forwarding, and says that it is one.
      */
     private OfferedRoute withRedirect(OfferedRoute route) {
-        return route.leg(EdgeScheme.HTTPS)
-                .filter(any -> names.redirects() && route.leg(EdgeScheme.HTTP).isEmpty())
-                .map(leg ->
-                        route.with(EdgeScheme.HTTP, new OfferedLeg(leg.priority(), leg.priority(), "", HopNeeds.NONE)))
-                .orElse(route);
+        if (!names.redirects()) {
+            return route;
+        }
+        int priority = route.leg(route.mainScheme()).orElseThrow().priority();
+        return route.with(
+                EdgeScheme.HTTP,
+                route.leg(EdgeScheme.HTTP)
+                        .map(OfferedLeg::asBeforeRedirect)
+                        .orElse(new OfferedLeg(priority, priority, "", HopNeeds.NONE)));
     }
 
     /**

@@ -8,10 +8,18 @@ package org.bolabaden.outrider.discovery;
  *     address
  * @param tlsOptions the name of its TLS options with their provider, or {@code default}; empty if it has no TLS, or the
  *     owner does not say
+ * @param beforeRedirect true for a router of plain HTTP that goes before its entry point's redirection
  */
-public record OfferedLeg(int priority, int highest, String tlsOptions, HopNeeds needs) {
+public record OfferedLeg(int priority, int highest, String tlsOptions, HopNeeds needs, boolean beforeRedirect) {
+    public OfferedLeg(int priority, int highest, String tlsOptions, HopNeeds needs) {
+        this(priority, highest, tlsOptions, needs, false);
+    }
 
     OfferedLeg with(HopNeeds other, int otherHighest) {
-        return new OfferedLeg(priority, otherHighest, tlsOptions, other);
+        return new OfferedLeg(priority, otherHighest, tlsOptions, other, beforeRedirect);
+    }
+
+    OfferedLeg asBeforeRedirect() {
+        return new OfferedLeg(priority, highest, tlsOptions, needs, true);
     }
 }

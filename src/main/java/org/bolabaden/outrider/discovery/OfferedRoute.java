@@ -162,6 +162,15 @@ public record OfferedRoute(
         return with(next, since, gone);
     }
 
+    /** Returns the route of a node that redirects plain HTTP, without the leg that only stands for this redirection. */
+    OfferedRoute withoutRedirect() {
+        boolean onlyRedirects = mainScheme() == EdgeScheme.HTTPS
+                && leg(EdgeScheme.HTTP).filter(OfferedLeg::beforeRedirect).isEmpty();
+        return onlyRedirects
+                ? with(Map.of(EdgeScheme.HTTPS, leg(EdgeScheme.HTTPS).orElseThrow()), since, gone)
+                : this;
+    }
+
     OfferedRoute with(Copies said) {
         return new OfferedRoute(
                 router, service, port, rule, host, whole, path, guard, http2, sticky, legs, since, gone, said);

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.discovery.ways.Links;
 import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.registry.NodeMark;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.traefik.model.Router;
@@ -22,6 +23,7 @@ final class OwnOffers {
     private final Supplier<Map<String, List<InetAddress>>> resolved;
     private final Runnable changed;
     private final InstantSource clock;
+    private final NodeMark mark;
     private volatile Seen seen;
     private volatile Optional<EdgeAdvice> advice = Optional.empty();
     private Optional<Judgement> last = Optional.empty();
@@ -55,6 +57,7 @@ final class OwnOffers {
         this.resolved = resolved;
         this.changed = changed;
         this.clock = clock;
+        this.mark = known.flatMap(NodeOffers::mark).orElseGet(NodeMark::random);
         this.seen = new Seen(known, List.of(), Map.of());
         this.history = OfferHistory.of(known.map(NodeOffers::routes).orElse(List.of()));
     }
@@ -150,7 +153,7 @@ final class OwnOffers {
                         .filter(OfferLimits::canBe)
                         .toList(),
                 settings.readTimeout(),
-                Optional.of(facts.with(links())));
+                Optional.of(facts.with(links()).with(mark)));
     }
 
     private void publish(Seen next) {

@@ -30,6 +30,8 @@ final class RouteJson {
             Set.of("priority highest tls_options needs door cause certain excused allowed repeated".split(" "));
     private static final Set<String> LEVELS = Set.of("nothing", "forwarded", "address", "unknown");
 
+    private static final String BEFORE_REDIRECT = "before_redirect";
+
     private RouteJson() {}
 
     static void write(OfferedRoute route, ObjectNode into) {
@@ -62,6 +64,9 @@ final class RouteJson {
         }
         if (route.guard() == RouteGuard.LOGIN) {
             into.withObjectProperty("notes").put("guard", route.guard().word());
+        }
+        if (route.leg(EdgeScheme.HTTP).filter(OfferedLeg::beforeRedirect).isPresent()) {
+            into.withObjectProperty("notes").put(BEFORE_REDIRECT, true);
         }
         ObjectNode legs = into.putObject("legs");
         route.legs().forEach((scheme, leg) -> write(leg, legs.putObject(scheme.word())));
@@ -150,6 +155,9 @@ final class RouteJson {
                         new OfferedLeg(
                                 priority, priority, "", HopNeeds.unjudged(OffersJson.texts(route.path("allowed")))));
             }
+        }
+        if (route.path("notes").path(BEFORE_REDIRECT).asBoolean()) {
+            legs.computeIfPresent(EdgeScheme.HTTP, (_, leg) -> leg.asBeforeRedirect());
         }
         legs.replaceAll(
                 (scheme, leg) -> closedIfUnknown(leg, route, route.path("legs").path(scheme.word())));

@@ -78,7 +78,8 @@ record RouteService(
                         wanted.check()
                                 .filter(check -> own.path().isPresent()
                                         && takes(own, check.request().path())),
-                        hops.detour(node).isPresent()),
+                        hops.detour(node).isPresent(),
+                        hops.ownMark()),
                 node,
                 here,
                 hops.edge(new NodeDoor(node, own.mainScheme())).orElse(nodeOffers.edge()),
@@ -109,6 +110,7 @@ record RouteService(
                 hops.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN),
                 shared.since(),
                 shared.contesting(),
-                shared.copies());
+                shared.copies(),
+                hops.ownMark());
     }
 }

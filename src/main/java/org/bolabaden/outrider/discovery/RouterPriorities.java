@@ -23,8 +23,10 @@ import org.bolabaden.outrider.registry.RouteLeg;
  * rule then excludes that route's requests: see {@link #except}.
  *
  * @param labels this node's own routes for the host
+ * @param aboveRedirect true at an entry point with a redirection, which may have the next lower priority
  */
-record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> labels, List<Rival> rivals) {
+record RouterPriorities(
+        NodeName self, EdgeScheme scheme, List<OfferedRoute> labels, List<Rival> rivals, boolean aboveRedirect) {
 
     /**
      * Collects the routers of all nodes that compete for one host name, so that priorities can be chosen among them.
@@ -33,7 +35,12 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
         List<OfferedRoute> labels = host.routesOf(self).stream()
                 .filter(route -> route.leg(scheme).isPresent())
                 .toList();
-        return new RouterPriorities(self, scheme, labels, Rival.of(self, scheme, host));
+        return new RouterPriorities(
+                self,
+                scheme,
+                labels,
+                Rival.of(self, scheme, host),
+                host.allRoutes().flatMap(route -> route.leg(scheme).stream()).anyMatch(OfferedLeg::beforeRedirect));
     }
 
     /**
@@ -58,10 +65,11 @@ record RouterPriorities(NodeName self, EdgeScheme scheme, List<OfferedRoute> lab
 
     /**
      * Returns the priority for the router that Outrider writes here in place of another node's router. It is one less
-     * than the original's, or the same if another route or its guard may need the lower number.
+     * than the original's, or the same if another route, its guard or a redirection may need the lower number.
      */
     int standingIn(int priority) {
-        boolean taken = priority - 1 <= PriorityScale.PATTERNS
+        boolean taken = aboveRedirect
+                || priority - 1 <= PriorityScale.PATTERNS
                 || rivals.stream().anyMatch(other -> other.priority() < priority && other.priority() >= priority - 2);
         return taken ? priority : priority - 1;
     }

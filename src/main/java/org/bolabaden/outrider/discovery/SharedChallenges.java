@@ -45,7 +45,8 @@ final class SharedChallenges implements AutoCloseable {
                         settings.templates(),
                         traefik.sharedChallenges(),
                         new Endpoint(everywhere ? Endpoint.of(own.edge()).host() : api.host(), port),
-                        traefik.oldRules());
+                        traefik.oldRules(),
+                        all.stream().allMatch(offers -> offers.mark().isPresent()));
             }
             fault = Optional.empty();
         } catch (IOException failed) {

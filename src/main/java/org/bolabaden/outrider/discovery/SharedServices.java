@@ -127,7 +127,8 @@ record SharedServices(List<SharedRoute> routes, List<Unserved> unserved, List<Re
                 closed,
                 hops.nodes().ofPeers(),
                 known.authorities(),
-                hops.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN));
+                hops.own().map(NodeOffers::entryPoints).orElse(EntryPoints.UNKNOWN),
+                hops.marks());
     }
 
     private static Registry with(Registry files, Map<ServiceName, Service> discovered, Forwarding forwarding) {

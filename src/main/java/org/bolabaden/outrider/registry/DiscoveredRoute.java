@@ -2,6 +2,7 @@ package org.bolabaden.outrider.registry;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The route of a service that container labels define in the Traefik of some nodes, its owners. The owners are the
@@ -20,6 +21,7 @@ import java.util.List;
  * @param apart nodes that run another application under the same rule, and get none of this route's requests
  * @param copies how the labels spread traffic over copies; with one at a time, the service's backends are in the order
  *     in which they take over
+ * @param mark this node's mark, for its own requests to the route
  */
 public record DiscoveredRoute(
         String router,
@@ -33,7 +35,8 @@ public record DiscoveredRoute(
         EntryPoints here,
         Instant since,
         List<NodeName> apart,
-        Copies copies) {
+        Copies copies,
+        Optional<NodeMark> mark) {
 
     public DiscoveredRoute {
         HostName.requireValid(host);

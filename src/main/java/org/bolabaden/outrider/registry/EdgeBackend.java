@@ -35,6 +35,7 @@ public final class EdgeBackend {
      * @param login whether a login may answer in place of the application
      * @param check the check that services.yaml sets for the host; empty if there is none
      * @param detour whether the request goes to a third node's Traefik, which must forward it to the owner
+     * @param mark this node's mark
      */
     public record Asked(
             ServiceName service,
@@ -43,14 +44,13 @@ public final class EdgeBackend {
             AddressTerms terms,
             boolean login,
             Optional<Check.Http> check,
-            boolean detour) {
+            boolean detour,
+            Optional<NodeMark> mark) {
 
         private Map<String, String> headers() {
-            Map<String, String> headers = new LinkedHashMap<>();
-            headers.put(Hops.HEADER, detour ? Hops.FIRST : Hops.LAST);
-            headers.put(Hops.FOR, host);
-            if (terms.matter()) {
-                headers.put(Hops.LIST, terms.forwarded() ? Hops.OF_NODE : terms.ticket());
+            Map<String, String> headers = new LinkedHashMap<>(Hops.ofLastHop(host, terms, mark));
+            if (detour) {
+                headers.put(Hops.HEADER, Hops.FIRST);
             }
             return headers;
         }

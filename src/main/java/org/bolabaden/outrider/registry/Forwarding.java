@@ -13,13 +13,19 @@ import java.util.Optional;
  * @param peers the addresses of the other nodes
  * @param authorities the certificates of {@code discovery.ca_file} as PEM text; empty: the system's are used
  * @param here the entry points at which this node takes visitors
+ * @param marks by which the nodes know each other's requests
  */
 public record Forwarding(
-        Optional<Listener> listener, List<Closed> closed, List<String> peers, String authorities, EntryPoints here) {
+        Optional<Listener> listener,
+        List<Closed> closed,
+        List<String> peers,
+        String authorities,
+        EntryPoints here,
+        FleetMarks marks) {
 
     /** The forwarding settings of a node without discovery: no listener, no refused routes and no peers. */
     public static final Forwarding NONE =
-            new Forwarding(Optional.empty(), List.of(), List.of(), "", EntryPoints.UNKNOWN);
+            new Forwarding(Optional.empty(), List.of(), List.of(), "", EntryPoints.UNKNOWN, FleetMarks.NONE);
 
     public Forwarding {
         closed = List.copyOf(closed);

@@ -3,12 +3,16 @@ package org.bolabaden.outrider.registry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The request headers by which a node tells the next one how a request has come.
  *
  * <p>A node without the container passes a request on with one hop more, and passes on none that has made two. So no
  * request passes more than three nodes, whatever the nodes believe of each other.
+ *
+ * <p>A visitor can send these headers too. They count only in a request that has a {@link #MARK} or a {@link #NODE}, or that
+ * comes from another node's address.
  */
 public final class Hops {
     /** The header that counts the hops. */
@@ -48,13 +52,26 @@ public final class Hops {
     /** The value of X-Outrider-List when the client is a node itself, so the owner rightly sees a node's address. */
     public static final String OF_NODE = "node";
 
+    /**
+     * The header with the sender's {@link NodeMark}. HTTP forbids a proxy to pass this header on, so Traefik's rules see
+     * it and the application does not, which might show it to a visitor. No client has a use for it in a request.
+     */
+    public static final String MARK = "Proxy-Authenticate";
+
+    /** The beginning of the value of {@link #MARK}. */
+    public static final String MARK_PREFIX = "Outrider ";
+
+    /** The header with the {@linkplain NodeMark#tag tag} of the sender on the hop by headers, since Traefik cannot send a {@link #MARK}. */
+    public static final String NODE = "X-Outrider-Node";
+
     private Hops() {}
 
     /** Returns the headers for a request of Outrider's own that must be answered by a single node and not forwarded. */
-    public static Map<String, String> ofLastHop(String host, AddressTerms terms) {
+    public static Map<String, String> ofLastHop(String host, AddressTerms terms, Optional<NodeMark> mark) {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put(HEADER, LAST);
         headers.put(FOR, host);
+        mark.ifPresent(own -> headers.put(MARK, own.header()));
         if (terms.matter()) {
             headers.put(LIST, terms.forwarded() ? OF_NODE : terms.ticket());
         }

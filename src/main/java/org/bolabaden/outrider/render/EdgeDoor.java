@@ -8,18 +8,18 @@ import org.bolabaden.outrider.registry.NodeSettings;
 /**
  * The entry point at which this node's routers for other nodes' routes listen.
  *
- * @param entryPoint its name; empty for all entry points, if Traefik was not read yet
+ * @param entryPoint its name
  * @param tls whether a router has to ask for TLS itself
  */
 record EdgeDoor(String entryPoint, boolean tls) {
 
-    /** Finds the entry point for that scheme; empty if this node has none, or one that only redirects. */
+    /** Finds the entry point for that scheme; empty if this node has none. Until Traefik was read, it has the usual name. */
     static Optional<EdgeDoor> of(EdgeScheme scheme, EntryPoints here, NodeSettings.Traefik settings) {
         boolean secure = scheme == EdgeScheme.HTTPS;
-        Optional<String> name = here.of(scheme).or(secure ? settings::httpsEntryPoint : settings::httpEntryPoint);
-        if ((here.isKnown() && name.isEmpty()) || (!secure && here.redirects())) {
-            return Optional.empty();
-        }
-        return Optional.of(new EdgeDoor(name.orElse(""), secure && !here.certified()));
+        Optional<String> usual = here.isKnown() ? Optional.empty() : Optional.of(secure ? "websecure" : "web");
+        return here.of(scheme)
+                .or(secure ? settings::httpsEntryPoint : settings::httpEntryPoint)
+                .or(() -> usual)
+                .map(name -> new EdgeDoor(name, secure && !here.certified()));
     }
 }

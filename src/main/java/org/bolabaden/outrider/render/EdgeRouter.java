@@ -17,7 +17,7 @@ import org.bolabaden.outrider.registry.RouteLeg;
  * @param priority the priority of the two routers that pass requests on: below every label, or above this node's own
  *     while its container is sick, drained or away
  * @param lowest the priority of the router that passes nothing on: below every label
- * @param entryPoint where the requests arrive; empty: at all entry points
+ * @param entryPoint where the requests arrive
  * @param tls whether the routers have to ask for TLS
  * @param options the name of their TLS options; empty: the default
  * @param serverName the name to ask the other nodes for by TLS; empty: Traefik sends the requests on without TLS
@@ -70,7 +70,8 @@ public record EdgeRouter(
 
     /** Returns a copy of this router with another name, rule, hosts and TLS server name, and the same destinations. */
     EdgeRouter as(String otherName, String otherRule, List<String> hosts, String asked) {
-        HopRules other = new HopRules(otherRule, rules.except(), hosts, rules.terms(), rules.guard(), rules.peers());
+        HopRules other = new HopRules(
+                otherRule, rules.except(), hosts, rules.terms(), rules.guard(), rules.peers(), rules.marks());
         return new EdgeRouter(
                 otherName,
                 other,
@@ -109,6 +110,14 @@ public record EdgeRouter(
      */
     public int guard() {
         return rules.guard().map(RouteLeg.Guard::priority).orElse(0);
+    }
+
+    /**
+     * The rule of the router that keeps a forged last hop from this node's container while that is passed over; empty
+     * if there is no such router. It is free text, so a template must quote it.
+     */
+    public String forged() {
+        return priority == lowest ? "" : rules.forged();
     }
 
     /** The address ranges that the labels of this node's own container let in. */

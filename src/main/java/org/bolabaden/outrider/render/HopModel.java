@@ -11,6 +11,8 @@ import org.bolabaden.outrider.registry.AddressRange;
  *
  * @param bind where HAProxy listens for this node's Traefik
  * @param key the secret that Traefik must send to that listener
+ * @param mark the value of the header that marks this node's requests on the PROXY hop
+ * @param tag the value of the header that does so on the hop by headers
  * @param ca the file with the authorities of the nodes' certificates, for HAProxy; empty: the system's
  * @param authorities these authorities as PEM text, for Traefik, which may see no other file than the rendered one
  * @param nodes the addresses of all nodes
@@ -23,6 +25,8 @@ import org.bolabaden.outrider.registry.AddressRange;
 public record HopModel(
         String bind,
         String key,
+        String mark,
+        String tag,
         String ca,
         String authorities,
         List<String> nodes,
@@ -33,7 +37,7 @@ public record HopModel(
 
     /** The empty hop configuration, for a node without discovery. */
     public static final HopModel NONE =
-            new HopModel("", "", "", "", List.of(), List.of(), List.of(), List.of(), List.of());
+            new HopModel("", "", "", "", "", "", List.of(), List.of(), List.of(), List.of(), List.of());
 
     public HopModel {
         nodes = List.copyOf(nodes);
@@ -51,6 +55,8 @@ public record HopModel(
         return new HopModel(
                 bind,
                 key,
+                mark,
+                tag,
                 ca,
                 authorities,
                 nodes,
@@ -127,7 +133,7 @@ public record HopModel(
      * A router of Traefik that refuses all its requests.
      *
      * @param rule free text, which a template must quote
-     * @param entryPoint where its requests arrive; empty for all entry points
+     * @param entryPoint where its requests arrive
      * @param tls whether it has to ask for TLS
      */
     public record Refusal(String name, String rule, int priority, String entryPoint, boolean tls) {}

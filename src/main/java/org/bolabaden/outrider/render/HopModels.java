@@ -10,6 +10,7 @@ import org.bolabaden.outrider.registry.DiscoveredRoute;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.Forwarding;
 import org.bolabaden.outrider.registry.HopNames;
+import org.bolabaden.outrider.registry.NodeMark;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.RouteLeg;
 import org.bolabaden.outrider.registry.Service;
@@ -34,6 +35,8 @@ final class HopModels {
         return new HopModel(
                 listener.map(own -> own.bind().toString()).orElse(""),
                 listener.map(Forwarding.Listener::key).orElse(""),
+                forwarding.marks().own().map(NodeMark::header).orElse(""),
+                forwarding.marks().own().map(NodeMark::tag).orElse(""),
                 listener.flatMap(Forwarding.Listener::ca).map(Object::toString).orElse(""),
                 forwarding.authorities(),
                 listener.map(Forwarding.Listener::nodes).orElse(List.of()),

@@ -8,7 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.AddressRange;
 import org.bolabaden.outrider.registry.AddressTerms;
+import org.bolabaden.outrider.registry.FleetMarks;
 import org.bolabaden.outrider.registry.Hops;
+import org.bolabaden.outrider.registry.NodeMark;
 import org.bolabaden.outrider.registry.RouteLeg;
 
 /**
@@ -16,12 +18,17 @@ import org.bolabaden.outrider.registry.RouteLeg;
  * route takes matches exactly one of {@link #first}, {@link #second} and {@link #last}, whatever a visitor writes into
  * the headers.
  *
+ * <p>A hop counts only if the request {@linkplain #fromNode looks like a node's}. That test is wide, so that a node with
+ * a mark that is not known yet still meets the limit of hops and the guards. To pass it gains a visitor nothing but a
+ * refusal: the one thing that a hop opens, a container that is passed over, takes a known mark ({@link #forged}).
+ *
  * @param rule the route's own rule
  * @param except rules of requests that belong to other routes
  * @param hosts the hosts that it takes; more than one where routes share their routers
  * @param terms what the route's owners require about the client's address in requests from other nodes
  * @param guard the same requirements of this node's own container; empty if it has none
  * @param peers the addresses of the other nodes
+ * @param marks the marks of the nodes' requests
  */
 @RegisterForReflection
 public record HopRules(
@@ -30,7 +37,8 @@ public record HopRules(
         List<String> hosts,
         AddressTerms terms,
         Optional<RouteLeg.Guard> guard,
-        List<String> peers) {
+        List<String> peers,
+        FleetMarks marks) {
     static final String ONCE = header(Hops.HEADER, Hops.FIRST);
     static final String TWICE = header(Hops.HEADER, Hops.LAST);
     private static final String HOPPED = "(" + ONCE + " || " + TWICE + ")";
@@ -70,6 +78,15 @@ public record HopRules(
                 .orElse("");
     }
 
+    /** The rule for those requests of {@link #last} that only claim to be a node's; empty if that cannot be told. */
+    String forged() {
+        if (!marks.areWhole()) {
+            return "";
+        }
+        return last() + " && !"
+                + any(Stream.concat(marks.all().stream().map(mark -> header(Hops.MARK, mark.header())), fromPeers()));
+    }
+
     /** Returns the route's Traefik rule, narrowed to exclude the requests that belong to other routes. */
     String taken() {
         return rule + without(except);
@@ -88,8 +105,8 @@ public record HopRules(
     }
 
     /**
-     * Returns the Traefik condition that a request's hop count applies to this route: X-Outrider-For names one of the
-     * route's hosts, or is absent.
+     * Returns the Traefik condition that a request's hop count applies to this route: the request is a node's, and
+     * X-Outrider-For names one of the route's hosts or is absent.
      */
     private String counted() {
         String named = hosts.size() == 1
@@ -97,7 +114,22 @@ public record HopRules(
                 : hosts.stream()
                         .map(Quoting::regex)
                         .collect(Collectors.joining("|", "HeaderRegexp(`" + Hops.FOR + "`, `^(", ")$`)"));
-        return "(" + named + " || !HeaderRegexp(`" + Hops.FOR + "`, `.`))";
+        return "(" + named + " || !HeaderRegexp(`" + Hops.FOR + "`, `.`))"
+                + (marks.areWhole() ? " && " + fromNode() : "");
+    }
+
+    /** Returns the Traefik condition that a request has some node's mark, or the tag or the address of a known node. */
+    private String fromNode() {
+        String tags = marks.all().stream().map(NodeMark::tag).collect(Collectors.joining("|"));
+        return any(Stream.concat(
+                Stream.of(
+                        "HeaderRegexp(`" + Hops.MARK + "`, `^" + Hops.MARK_PREFIX + "`)",
+                        "HeaderRegexp(`" + Hops.NODE + "`, `^(" + tags + ")$`)"),
+                fromPeers()));
+    }
+
+    private Stream<String> fromPeers() {
+        return peers.stream().map(HopRules::clientIp);
     }
 
     /**
@@ -133,7 +165,15 @@ public record HopRules(
     }
 
     private static String from(List<String> ranges) {
-        return ranges.stream().map(range -> "ClientIP(`" + range + "`)").collect(Collectors.joining(" || ", "(", ")"));
+        return any(ranges.stream().map(HopRules::clientIp));
+    }
+
+    private static String clientIp(String range) {
+        return "ClientIP(`" + range + "`)";
+    }
+
+    private static String any(Stream<String> conditions) {
+        return conditions.collect(Collectors.joining(" || ", "(", ")"));
     }
 
     static String header(String name, String value) {

@@ -10,9 +10,10 @@ import java.util.List;
  *
  * @param rule free text, quote it
  * @param entryPoints if empty, the default entry points, which then are all of them
+ * @param secureEntryPoints those of the router with TLS; if empty, the default ones
  */
 @RegisterForReflection
-public record PathRefusal(String rule, List<String> entryPoints) {
+public record PathRefusal(String rule, List<String> entryPoints, List<String> secureEntryPoints) {
     public int priority() {
         return TraefikRouters.ABOVE_LABELS - 1;
     }

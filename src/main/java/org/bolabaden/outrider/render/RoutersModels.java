@@ -72,6 +72,6 @@ record RoutersModels(NodeSettings.Traefik settings, TraefikRouters routers, Trae
                 .filter(any -> planned.priority() == TraefikRouters.ABOVE_LABELS)
                 .map(rules::ofGuardedPaths)
                 .filter(rule -> !rule.isEmpty())
-                .map(rule -> new PathRefusal(rule, routers.entryPoints()));
+                .map(rule -> new PathRefusal(rule, routers.entryPoints(), routers.secureEntryPoints()));
     }
 }

@@ -207,7 +207,10 @@ public final class TemplateModelBuilder {
                 routers.catchAll(),
                 CatchAllPriority.of(routers, plan),
                 routers.newRules(),
-                !settings.rights().useLoopback());
+                !settings.rights().useLoopback(),
+                TraefikRouters.OFFERED_MIDDLEWARES.stream()
+                        .filter(name -> !routers.takenNames().contains(name))
+                        .toList());
     }
 
     /** Returns true if Traefik has a feature of that release. A Traefik of unknown release is taken for 3.6. */

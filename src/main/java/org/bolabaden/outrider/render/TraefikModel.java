@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.render;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.List;
 
 /**
  * The Traefik on this node, as templates see it. Texts are empty when not configured.
@@ -15,6 +16,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
  * @param catchAllPriority the priority of the routers for those hosts
  * @param newRules whether it is known to read rules as Traefik 3 does, without being told
  * @param byAddress whether it is to connect where the checks did, and not to look names up for itself
+ * @param offered the names of the middlewares that Outrider defines for the user's routers
  */
 @RegisterForReflection
 public record TraefikModel(
@@ -27,5 +29,6 @@ public record TraefikModel(
         boolean catchAll,
         int catchAllPriority,
         boolean newRules,
-        boolean byAddress)
+        boolean byAddress,
+        List<String> offered)
         implements ModelPart {}

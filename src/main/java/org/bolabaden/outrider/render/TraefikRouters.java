@@ -3,6 +3,7 @@ package org.bolabaden.outrider.render;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,10 +18,12 @@ import org.bolabaden.outrider.registry.TraefikVersion;
  * @param version Traefik's release; empty if it is not known
  * @param newRules whether rules without a syntax of their own are known to be in that of Traefik 3
  * @param catchAll whether Outrider's routers may answer for hosts that no other router takes
- * @param lowestOfUser the lowest priority among the user's routers
+ * @param lowestOfUser the lowest priority among the user's routers and the entry points' redirections
  * @param services the plan for each service, by name; a missing service has no user's router beside it
  * @param guarded tells whether a router of the user's guards a host
  * @param entryPoints all entry points, if a router that names none would not listen at all of them; else none
+ * @param secureEntryPoints the entry points that serve HTTPS; none if they are taken to be the default ones
+ * @param takenNames which of the {@link #OFFERED_MIDDLEWARES} the user's files define, or may define
  * @param twins for each service whose routers need copies with TLS, the entry point of these
  */
 public record TraefikRouters(
@@ -31,13 +34,30 @@ public record TraefikRouters(
         Map<ServiceName, OfService> services,
         Predicate<String> guarded,
         List<String> entryPoints,
+        List<String> secureEntryPoints,
+        Set<String> takenNames,
         Map<ServiceName, String> twins) {
     /** The priority of a guarded path's routers. It is the highest that a Traefik for 32 bits accepts. */
     public static final int ABOVE_LABELS = Integer.MAX_VALUE - 1_000;
 
+    /**
+     * The middlewares that Outrider defines for the user's routers, unless the user has one of that name. Its own
+     * routers use copies, whose names begin with a colon.
+     */
+    public static final List<String> OFFERED_MIDDLEWARES = List.of("strip-www", "http-to-https-redirect-simple");
+
     /** The default plan: the user has no routers, and Traefik's version is unknown. */
     public static final TraefikRouters ALONE = new TraefikRouters(
-            Optional.empty(), true, true, Integer.MAX_VALUE, Map.of(), host -> false, List.of(), Map.of());
+            Optional.empty(),
+            true,
+            true,
+            Integer.MAX_VALUE,
+            Map.of(),
+            host -> false,
+            List.of(),
+            List.of(),
+            Set.of(),
+            Map.of());
 
     public TraefikRouters {
         services = Map.copyOf(services);

@@ -31,6 +31,7 @@ record CertificateStages(CertificateStage shared, OrderStage orders, EdgeWatch s
                 new AccountProofs(account -> peers.token()
                         .proofOfAccount(configuration.settings().peers().tokenFile(), account)),
                 configuration.discovery()::own,
+                configuration.poller()::running,
                 context.stateDirectory(),
                 context.readers(),
                 context.events(),

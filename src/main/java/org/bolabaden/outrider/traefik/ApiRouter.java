@@ -13,53 +13,62 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.files.AtomicFile;
 import org.bolabaden.outrider.files.DraftDirectory;
 import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
- * Keeps the {@link ApiRouterFile} beside the rendered file, and adapts it while a running Traefik does not load it. Not thread-safe.
+ * Keeps the {@link ApiRouterFile} beside the rendered file, at the {@link ApiEntryPoints}. Not thread-safe.
  *
  * <p>Traefik reads no file of a directory if it may not read one of them, and one that starts then never looks again. So the file is
- * always as readable as the rendered file; it holds no secret. If Traefik has not loaded it after twice the {@link #PATIENCE}, the entry
- * point may not be among the default ones, and the usual names are tried in turn. The time during which Traefik is absent does not count.
+ * always as readable as the rendered file; it holds no secret.
  */
 final class ApiRouter {
     // The time that Traefik gets to load the router file. It waits for 2 s before it reads a directory that has changed
     // again.
-    static final Duration PATIENCE = Duration.ofSeconds(6);
-
-    private static final List<String> USUAL_ENTRY_POINTS = List.of("websecure", "https", "web", "http");
+    static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private final ApiKey key;
-    private final Duration patience;
+    private final ApiEntryPoints entryPoints;
     private Optional<Written> last = Optional.empty();
-    private Optional<Long> ignoredSince = Optional.empty();
-    private int attempt;
+    private List<InetAddress> sources = List.of(InetAddress.getLoopbackAddress());
     private boolean unlogged;
 
     private record Written(Path file, String text) {}
 
-    ApiRouter(ApiKey key, Duration patience) {
+    ApiRouter(ApiKey key, ApiEntryPoints entryPoints) {
         this.key = key;
-        this.patience = patience;
+        this.entryPoints = entryPoints;
     }
 
     /**
      * Writes the file if it is missing or has to change.
      *
-     * @param sources this machine's addresses
+     * @param addresses this machine's addresses
      */
-    void keep(Path rendered, NodeSettings.Traefik settings, List<InetAddress> sources) throws IOException {
+    void keep(Path rendered, NodeSettings.Traefik settings, List<InetAddress> addresses) throws IOException {
         Path file = rendered.resolveSibling(ApiRouterFile.NAME);
-        // Traefik logs an error for each name that it lacks, so no name is guessed where watcher.yaml gives one.
-        List<String> entryPoints = Stream.of(
-                        settings.httpsEntryPoint().or(this::guessedEntryPoint), settings.httpEntryPoint())
-                .flatMap(Optional::stream)
-                .distinct()
-                .toList();
-        Written next = new Written(file, ApiRouterFile.text(key, sources, entryPoints, unlogged));
+        if (last.isEmpty() && Files.isReadable(file)) {
+            entryPoints.resume(ApiRouterFile.entryPoints(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+        }
+        sources = addresses;
+        writeIfChanged(rendered, settings);
+    }
+
+    /** Takes the router off the entry points that Traefik lacks, or at which it does harm. Writes no file where there is none. */
+    void confine(Path rendered, NodeSettings.Traefik settings, TraefikConfig running) throws IOException {
+        if (exists(rendered)) {
+            entryPoints.confine(settings, running);
+            writeIfChanged(rendered, settings);
+        }
+    }
+
+    private void writeIfChanged(Path rendered, NodeSettings.Traefik settings) throws IOException {
+        Path file = rendered.resolveSibling(ApiRouterFile.NAME);
+        Written next = new Written(
+                file,
+                ApiRouterFile.text(key, sources, entryPoints.names(settings), entryPoints.needsDefaults(), unlogged));
         if (!last.equals(Optional.of(next)) || !Files.exists(file)) {
             try {
                 write(file, rendered, next.text());
@@ -78,40 +87,6 @@ final class ApiRouter {
     /** Returns true if this or an earlier process has written the file. */
     static boolean exists(Path rendered) {
         return Files.exists(rendered.resolveSibling(ApiRouterFile.NAME));
-    }
-
-    private Optional<String> guessedEntryPoint() {
-        return attempt < 2
-                ? Optional.empty()
-                : USUAL_ENTRY_POINTS.stream().skip(attempt - 2L).findFirst();
-    }
-
-    /** Notes that Traefik runs and has not loaded Outrider's router to the API. */
-    void ignored() {
-        long now = System.nanoTime();
-        long since = ignoredSince.orElse(now);
-        boolean over = now - since >= patience.toNanos();
-        ignoredSince = Optional.of(over ? now : since);
-        attempt = Math.min(attempt + (over ? 1 : 0), USUAL_ENTRY_POINTS.size() + 2);
-    }
-
-    /** Notes that Traefik has loaded Outrider's router to the API, or is absent. */
-    void notIgnored() {
-        ignoredSince = Optional.empty();
-    }
-
-    /**
-     * Records that Traefik is not running. It may come back with other entry points, so if all guessed entry point
-     * names have failed, the guessing starts again.
-     */
-    void absent() {
-        notIgnored();
-        attempt = attempt > USUAL_ENTRY_POINTS.size() + 1 ? 1 : attempt;
-    }
-
-    /** Returns true if Traefik has not had the time yet to load the file. */
-    boolean isPending() {
-        return ignoredSince.isPresent() && attempt < 2;
     }
 
     /** Writes a file with the group and permissions of the rendered file. */

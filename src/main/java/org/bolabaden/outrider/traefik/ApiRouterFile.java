@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.render.Quoting;
+import org.bolabaden.outrider.traefik.model.FileAdapter;
 
 /**
  * The text of {@code outrider-api.yaml}: a router to Traefik's API for this machine and this process alone. It holds no secret.
@@ -13,7 +14,7 @@ import org.bolabaden.outrider.render.Quoting;
  *   <li>The rule is a {@code Host} alone. That reads the same in both rule syntaxes and causes no warning. No other router can take a
  *       request for that host, so none is reached under these TLS options.
  *   <li>The TLS options are its own, so that the default ones ({@code sniStrict}, client certificates) do not refuse the handshake.
- *   <li>The router has TLS at every entry point. A plain entry point then accepts TLS for this host, and its redirect does not apply.
+ *   <li>The router has TLS at each of its entry points. A plain entry point then accepts TLS for this host, and its redirect does not apply.
  * </ul>
  */
 final class ApiRouterFile {
@@ -43,11 +44,13 @@ final class ApiRouterFile {
      * Returns the text of the file.
      *
      * @param sources this machine's addresses
-     * @param entryPoints the entry points at which the router listens besides the default ones
+     * @param entryPoints the entry points at which the router listens
+     * @param atDefaults true if it listens at Traefik's default entry points too
      * @param unlogged true to keep the router out of the access log; Traefik before 3.3 drops all files if it meets
      *     that key
      */
-    static String text(ApiKey key, List<InetAddress> sources, List<String> entryPoints, boolean unlogged) {
+    static String text(
+            ApiKey key, List<InetAddress> sources, List<String> entryPoints, boolean atDefaults, boolean unlogged) {
         String more = unlogged ? "observability: {accessLogs: false}, " : "";
         String named = entryPoints.isEmpty()
                 ? ""
@@ -64,8 +67,16 @@ final class ApiRouterFile {
                     ":api:password": {basicAuth: {users: ["%s"]}}
                   routers:
                 """.formatted(ALPN, list(sources.stream().map(InetAddress::getHostAddress)), NOT_LOCAL, key.htpasswd())
-                + routers(":api", key, more)
+                + (atDefaults ? routers(":api", key, more) : "")
                 + named;
+    }
+
+    /** Returns the entry points that the text of such a file names. */
+    static List<String> entryPoints(String text) {
+        return FileAdapter.read(NAME, text).http().routers().values().stream()
+                .flatMap(router -> router.entryPoints().stream())
+                .distinct()
+                .toList();
     }
 
     private static String routers(String name, ApiKey key, String keys) {

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.DiscoverySettings;
 import org.bolabaden.outrider.registry.MachineAddresses;
 import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
  * Finds Traefik's API and reads it. An address in the settings is the only one that is asked. Without one, the address
@@ -26,6 +27,7 @@ final class ApiSearch {
     private final OwnWayToApi own = new OwnWayToApi();
     private Optional<TraefikApi> answering = Optional.empty();
     private List<URI> searched = List.of();
+    private Map<String, String> sentKey = Map.of();
     private boolean triedOwn;
 
     /** Reads a result from Traefik's API. */
@@ -68,9 +70,15 @@ final class ApiSearch {
      * Reads from the first place that answers.
      *
      * @param edge where visitors reach Traefik; empty: only the addresses in the settings are asked
+     * @param key the {@link ApiHeaders}, which are sent only to an address of the settings
      * @param refused explains the status with which an entry point's middleware answered
      */
-    <T> T read(NodeSettings settings, Optional<URI> edge, Reading<T> reading, IntFunction<String> refused)
+    <T> T read(
+            NodeSettings settings,
+            Optional<URI> edge,
+            Map<String, String> key,
+            Reading<T> reading,
+            IntFunction<String> refused)
             throws NotFoundException {
         List<URI> named = configured(settings).or(() -> TraefikApi.address(settings.traefik())).stream()
                 .toList();
@@ -80,8 +88,7 @@ final class ApiSearch {
         // Only a configured address, or one that has answered before, can show that Traefik is down. A guessed one
         // cannot.
         boolean silent = !named.isEmpty() || answering.isPresent();
-        for (TraefikApi api :
-                places(guess ? Stream.concat(named.stream(), Stream.of(USUAL)).toList() : named)) {
+        for (TraefikApi api : places(named, guess, key)) {
             try {
                 return readAt(api, reading);
             } catch (IOException failed) {
@@ -109,14 +116,29 @@ final class ApiSearch {
         throw new NotFoundException(faults, silent);
     }
 
-    private List<TraefikApi> places(List<URI> addresses) {
-        if (!addresses.equals(searched)) {
+    /** Keeps Outrider's own router, if it has written one, to the entry points at which it does no harm. */
+    void confine(NodeSettings settings, TraefikConfig running) throws IOException {
+        for (Path rendered :
+                ProviderFiles.rendered(settings.templates()).stream().limit(1).toList()) {
+            own.confine(rendered, settings.traefik(), running);
+        }
+    }
+
+    private List<TraefikApi> places(List<URI> named, boolean guess, Map<String, String> key) {
+        List<URI> addresses =
+                guess ? Stream.concat(named.stream(), Stream.of(USUAL)).toList() : named;
+        if (!addresses.equals(searched) || !key.equals(sentKey)) {
             searched = addresses;
+            sentKey = key;
             answering.ifPresent(TraefikApi::disconnect);
             answering = Optional.empty();
         }
         Map<URI, TraefikApi> places = new LinkedHashMap<>();
-        Stream.concat(answering.stream(), addresses.stream().map(TraefikApi::at))
+        Stream.concat(
+                        answering.stream(),
+                        addresses.stream()
+                                .map(address ->
+                                        TraefikApi.at(address).sending(named.contains(address) ? key : Map.of())))
                 .forEach(api -> places.putIfAbsent(api.base(), api));
         return List.copyOf(places.values());
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.Endpoint;
+import org.bolabaden.outrider.registry.Hops;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.render.Quoting;
 
@@ -37,12 +38,17 @@ public final class ChallengeRouters {
      * @param entryPoints the entry points at which Traefik answers challenges
      * @param relay the address at which Outrider answers challenges
      * @param oldRules true if Traefik reads rules in the syntax of Traefik 2
+     * @param marked true if all nodes mark their requests, so that {@link #HEADER} need not count from a visitor
      * @throws IOException when the file cannot be written
      */
     public static void write(
-            List<NodeSettings.Template> templates, List<String> entryPoints, Endpoint relay, boolean oldRules)
+            List<NodeSettings.Template> templates,
+            List<String> entryPoints,
+            Endpoint relay,
+            boolean oldRules,
+            boolean marked)
             throws IOException {
-        FILE.write(templates, text(entryPoints, relay, oldRules));
+        FILE.write(templates, text(entryPoints, relay, oldRules, marked));
     }
 
     /**
@@ -54,18 +60,20 @@ public final class ChallengeRouters {
         FILE.remove(templates);
     }
 
-    private static String text(List<String> entryPoints, Endpoint relay, boolean oldRules) {
+    private static String text(List<String> entryPoints, Endpoint relay, boolean oldRules, boolean marked) {
+        String header = oldRules ? "Headers" : "Header";
+        String ofNode = marked ? " && " + header + "Regexp(`" + Hops.MARK + "`, `^" + Hops.MARK_PREFIX + "`)" : "";
         return """
                 # Written by Outrider: challenges of HTTP-01 are answered for all nodes.
                 http:
                   routers:
                     ":acme":
-                      rule: "PathPrefix(`%1$s`) && !%7$sRegexp(`%2$s`, `.`)"
+                      rule: "PathPrefix(`%1$s`) && !(%7$sRegexp(`%2$s`, `.`)%8$s)"
                       priority: 1000000
                       entryPoints: [%4$s]
                       service: ":acme"
                     ":acme:here":
-                      rule: "PathPrefix(`%1$s`) && %7$s(`%2$s`, `%3$s`)"
+                      rule: "PathPrefix(`%1$s`) && %7$s(`%2$s`, `%3$s`)%8$s"
                       priority: 1000000
                       entryPoints: [%4$s]
                       service: "acme-http@internal"
@@ -83,6 +91,7 @@ public final class ChallengeRouters {
                         entryPoints.stream().map(Quoting::yaml).collect(Collectors.joining(", ")),
                         relay,
                         PING,
-                        oldRules ? "Headers" : "Header");
+                        header,
+                        ofNode);
     }
 }

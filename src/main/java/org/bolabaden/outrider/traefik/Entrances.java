@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.traefik.model.Element;
 import org.bolabaden.outrider.traefik.model.EntryPoint;
 import org.bolabaden.outrider.traefik.model.FileAdapter;
+import org.bolabaden.outrider.traefik.model.TlsEntryPoints;
 import org.bolabaden.outrider.traefik.model.TlsOptions;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
@@ -19,6 +21,8 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  * @param unknownKeys the keys of that entry point's {@code http.tls} that Outrider does not know
  * @param harmless the full names of the TLS options that certainly ask for no client certificate
  * @param names all entry points, if a router that names none would not listen at all of them; else none
+ * @param secure the entry points at which a router that refuses HTTPS requests has to listen; none for the default ones
+ * @param lowestRedirect the lowest priority of an entry point's redirection
  * @param door the entry point at which each of Outrider's routers needs a copy with TLS; empty if they need none, or if
  *     that is not known
  */
@@ -27,8 +31,11 @@ record Entrances(
         List<String> unknownKeys,
         Set<String> harmless,
         List<String> names,
+        List<String> secure,
+        int lowestRedirect,
         Optional<HttpsDoor> door) {
-    static final Entrances UNKNOWN = new Entrances(Optional.empty(), List.of(), Set.of(), List.of(), Optional.empty());
+    static final Entrances UNKNOWN = new Entrances(
+            Optional.empty(), List.of(), Set.of(), List.of(), List.of(), Integer.MAX_VALUE, Optional.empty());
 
     static Entrances of(TraefikConfig config, NodeSettings.Traefik settings) {
         Optional<EntryPoint> secure = settings.httpsEntryPoint().map(config.entryPoints()::get);
@@ -48,12 +55,35 @@ record Entrances(
                 all.stream().anyMatch(EntryPoint::asDefault)
                         ? all.stream().map(EntryPoint::name).toList()
                         : List.of(),
+                secure(config, settings),
+                all.stream()
+                        .flatMapToLong(one -> one.redirectPriority().stream())
+                        .mapToInt(priority -> Math.clamp(priority, Integer.MIN_VALUE, Integer.MAX_VALUE))
+                        .min()
+                        .orElse(Integer.MAX_VALUE),
                 HttpsDoor.of(config, settings));
+    }
+
+    /**
+     * Returns the entry points that serve HTTPS. If neither the API nor watcher.yaml tells of one, a label may use any
+     * of the default ones, and these are taken unless the files show a TCP router that would suffer.
+     */
+    private static List<String> secure(TraefikConfig config, NodeSettings.Traefik settings) {
+        List<String> known = Stream.concat(
+                        settings.httpsEntryPoint().stream(), TlsEntryPoints.servingHttps(config).stream())
+                .distinct()
+                .toList();
+        boolean plainTcp = config.tcp().routers().values().stream()
+                .anyMatch(router -> router.tlsOptions().isEmpty());
+        if (config.entryPoints().isEmpty() && settings.httpsEntryPoint().isEmpty() && !plainTcp) {
+            return List.of();
+        }
+        return known.isEmpty() && plainTcp ? List.of(TlsEntryPoints.USUAL) : known;
     }
 
     /** Returns a copy with the TLS options that the entry point had when Traefik last answered. */
     Entrances remembering(Optional<String> before) {
-        return new Entrances(before, unknownKeys, harmless, names, door);
+        return new Entrances(before, unknownKeys, harmless, names, secure, lowestRedirect, door);
     }
 
     /**

@@ -5,9 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.TraefikVersion;
+import org.bolabaden.outrider.render.TraefikRouters;
 import org.bolabaden.outrider.traefik.model.ChainResolver;
+import org.bolabaden.outrider.traefik.model.Element;
+import org.bolabaden.outrider.traefik.model.FileAdapter;
 import org.bolabaden.outrider.traefik.model.Middleware;
 import org.bolabaden.outrider.traefik.model.Protocol;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
@@ -21,6 +26,7 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  * @param middlewares by full name
  * @param all true if Traefik's API told it, so that nothing is missing
  * @param entrances what its entry points mean for Outrider's routers
+ * @param takenNames the names of middlewares that Outrider would offer, and that the user's files define or may define
  */
 record ExistingTraefik(
         Optional<TraefikVersion> version,
@@ -28,9 +34,10 @@ record ExistingTraefik(
         List<ForeignRouter> routers,
         Map<String, Middleware> middlewares,
         boolean all,
-        Entrances entrances) {
-    static final ExistingTraefik UNKNOWN =
-            new ExistingTraefik(Optional.empty(), Optional.empty(), List.of(), Map.of(), false, Entrances.UNKNOWN);
+        Entrances entrances,
+        Set<String> takenNames) {
+    static final ExistingTraefik UNKNOWN = new ExistingTraefik(
+            Optional.empty(), Optional.empty(), List.of(), Map.of(), false, Entrances.UNKNOWN, Set.of());
 
     ExistingTraefik {
         routers = List.copyOf(routers);
@@ -53,7 +60,16 @@ record ExistingTraefik(
                 ForeignRouters.of(config, settings),
                 config.http().middlewares(),
                 all,
-                Entrances.of(config, settings));
+                Entrances.of(config, settings),
+                // The API also shows the middlewares that Outrider itself has defined under these names.
+                all ? Set.of() : takenNames(config));
+    }
+
+    private static Set<String> takenNames(TraefikConfig files) {
+        return TraefikRouters.OFFERED_MIDDLEWARES.stream()
+                .filter(name -> !files.unreadableFiles().isEmpty()
+                        || files.http().middlewares().containsKey(Element.qualified(name, FileAdapter.PROVIDER)))
+                .collect(Collectors.toSet());
     }
 
     /** Drops the routers that were guessed from unreadable files. */
@@ -64,7 +80,8 @@ record ExistingTraefik(
                 routers.stream().filter(router -> !router.isGuessed()).toList(),
                 middlewares,
                 all,
-                entrances);
+                entrances,
+                takenNames);
     }
 
     /**
@@ -82,7 +99,8 @@ record ExistingTraefik(
                 List.copyOf(both.values()),
                 defined,
                 all || other.all,
-                other.entrances);
+                other.entrances,
+                takenNames);
     }
 
     /** Returns true if one of these middlewares, or a part of one, may keep a client out. */

@@ -6,6 +6,8 @@ import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.render.Quoting;
+import org.bolabaden.outrider.traefik.model.TlsEntryPoints;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
  * The routers that lead an authority's HTTP-01 challenges to Outrider. They exist only while a node of the fleet orders, and only for the
@@ -27,9 +29,11 @@ public final class OrderRouters {
      *
      * @param names valid host names
      * @param listener where Outrider answers challenges
+     * @param running Traefik's configuration, as far as its API has shown it
      */
-    public static void write(NodeSettings settings, Collection<String> names, Endpoint listener) throws IOException {
-        FILE.write(settings.templates(), text(settings.traefik(), names, listener));
+    public static void write(NodeSettings settings, Collection<String> names, Endpoint listener, TraefikConfig running)
+            throws IOException {
+        FILE.write(settings.templates(), text(settings.traefik(), names, listener, running));
     }
 
     /** Removes outrider-orders.yaml, the Traefik routers for the challenges of certificate orders, if it exists. */
@@ -44,7 +48,8 @@ public final class OrderRouters {
      * {@code Host}, Traefik would drop the differing TLS options of the host's usual router, and would ask its resolver
      * for a certificate.
      */
-    private static String text(NodeSettings.Traefik traefik, Collection<String> names, Endpoint listener) {
+    private static String text(
+            NodeSettings.Traefik traefik, Collection<String> names, Endpoint listener, TraefikConfig running) {
         String hosts = names.stream().map(name -> "HostRegexp(`" + name + "`)").collect(Collectors.joining(" || "));
         return """
                 # Written by Outrider while the fleet orders certificates for these names.
@@ -70,7 +75,9 @@ public final class OrderRouters {
                         hosts,
                         PRIORITY,
                         traefik.httpEntryPoint().map(Quoting::yaml).orElse(""),
-                        traefik.httpsEntryPoint().map(Quoting::yaml).orElse(""),
+                        Quoting.yaml(traefik.httpsEntryPoint()
+                                .or(() -> TlsEntryPoints.forHttps(running))
+                                .orElse(TlsEntryPoints.USUAL)),
                         listener)
                 .replace("      entryPoints: []\n", "");
     }

@@ -5,6 +5,7 @@ import java.net.ConnectException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -12,6 +13,7 @@ import javax.net.ssl.SSLSocketFactory;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.tls.AnyCertificate;
 import org.bolabaden.outrider.traefik.ApiConnection.Way;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /** Reaches the API of a Traefik that has only {@code api: {}}, through a router of Outrider's own. Not thread-safe. */
 final class OwnWayToApi {
@@ -23,6 +25,7 @@ final class OwnWayToApi {
     private static final int STARTING_POLLS = 5;
 
     private final ApiKey key = ApiKey.random();
+    private final ApiEntryPoints entryPoints;
     private final ApiRouter router;
     private final Duration afterRefusal;
     private Optional<SSLSocketFactory> tls = Optional.empty();
@@ -36,13 +39,19 @@ final class OwnWayToApi {
     }
 
     OwnWayToApi(Duration patience, Duration afterRefusal) {
-        this.router = new ApiRouter(key, patience);
+        this.entryPoints = new ApiEntryPoints(patience);
+        this.router = new ApiRouter(key, entryPoints);
         this.afterRefusal = afterRefusal;
     }
 
     /** Returns true if Traefik runs, and may load the router in a moment. */
     boolean isPending() {
-        return router.isPending();
+        return entryPoints.isPending();
+    }
+
+    /** Keeps the router to the entry points at which it does no harm in this configuration. */
+    void confine(Path rendered, NodeSettings.Traefik settings, TraefikConfig running) throws IOException {
+        router.confine(rendered, settings, running);
     }
 
     /**
@@ -57,8 +66,9 @@ final class OwnWayToApi {
         if (ApiRouter.exists(rendered)) {
             router.keep(rendered, settings, ways.addresses());
         }
-        Optional<Refusal> recent = refusal.filter(
-                last -> last.ways().equals(ways) && System.nanoTime() - last.at() < afterRefusal.toNanos());
+        Duration pause = isPending() ? Collections.min(List.of(afterRefusal, ApiRouter.PATIENCE)) : afterRefusal;
+        Optional<Refusal> recent =
+                refusal.filter(last -> last.ways().equals(ways) && System.nanoTime() - last.at() < pause.toNanos());
         if (recent.isPresent()) {
             throw new IOException(recent.get().why());
         }
@@ -72,7 +82,7 @@ final class OwnWayToApi {
                 found = first(ways.fromOtherSources(way));
             }
             if (found.isPresent()) {
-                router.notIgnored();
+                entryPoints.answered();
                 router.unlogged(found.get().logsInternals());
                 router.keep(rendered, settings, ways.addresses());
                 return found.get();
@@ -123,18 +133,23 @@ final class OwnWayToApi {
         List<Integer> statuses =
                 failures.stream().flatMap(failure -> status(failure).stream()).toList();
         if (!statuses.isEmpty()) {
-            router.notIgnored();
+            entryPoints.refused(!statuses.contains(ApiRouterFile.API_OFF)
+                    && failures.getLast() instanceof ApiConnection.NoRouterException);
             String why = explain(statuses, refused);
             refusal = Optional.of(new Refusal(System.nanoTime(), ways, why));
             return new IOException(why);
         }
         if (failures.getFirst() instanceof ApiConnection.NoRouterException ignored) {
-            router.ignored();
+            if (entryPoints.hasGivenUp()) {
+                return new IOException(refusal.orElseThrow().why()
+                        + "; then restart Traefik, or name traefik.https_entrypoint in watcher.yaml");
+            }
+            entryPoints.ignored();
             return new IOException(ignored.getMessage()
                     + ", expected a file provider that watches its directory, and traefik.https_entrypoint"
                     + " in watcher.yaml if the entry point is not among the default ones");
         }
-        router.absent();
+        entryPoints.absent();
         return failures.getFirst();
     }
 

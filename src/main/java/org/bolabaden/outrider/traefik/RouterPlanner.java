@@ -114,11 +114,12 @@ final class RouterPlanner {
                         existing.routers().stream().noneMatch(ForeignRouter::takesWhatIsLeft),
                         existing.routers().stream()
                                 .mapToInt(ForeignRouter::priority)
-                                .min()
-                                .orElse(Integer.MAX_VALUE),
+                                .reduce(existing.entrances().lowestRedirect(), Math::min),
                         routers,
                         planner::isGuarded,
                         existing.entrances().names(),
+                        existing.entrances().secure(),
+                        existing.takenNames(),
                         twins(services, existing)),
                 planner.notes,
                 List.copyOf(planner.remembered.values()));

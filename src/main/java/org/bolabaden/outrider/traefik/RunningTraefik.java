@@ -45,7 +45,7 @@ public final class RunningTraefik implements TraefikBeside {
     private static final Duration FIRST_READ = Duration.ofSeconds(3);
     // The first rendering waits this long for the API, since Traefik takes some seconds to load Outrider's own router
     // to it.
-    private static final Duration FIRST_ANSWER = ApiRouter.PATIENCE.plusSeconds(4);
+    private static final Duration FIRST_ANSWER = ApiRouter.PATIENCE.multipliedBy(4);
 
     private final Supplier<NodeSettings> settings;
     private final Runnable changed;
@@ -179,7 +179,8 @@ public final class RunningTraefik implements TraefikBeside {
                 question.around().routers(),
                 question.around().middlewares(),
                 question.around().all(),
-                entrances(question));
+                entrances(question),
+                question.around().takenNames());
         Decision decision = RouterPlanner.decide(services, question.settings().traefik(), known, memory.guards());
         planned = new Planned(question, decision);
         remember(

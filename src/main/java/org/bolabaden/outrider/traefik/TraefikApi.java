@@ -14,6 +14,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.zip.GZIPInputStream;
@@ -37,6 +38,7 @@ public final class TraefikApi {
 
     private final URI base;
     private final Optional<ApiConnection> own;
+    private final Map<String, String> headers;
     private volatile @Nullable Overview overview;
 
     /**
@@ -46,13 +48,23 @@ public final class TraefikApi {
     private record Overview(TraefikHttp.Answer answer, JsonNode counts) {}
 
     TraefikApi(URI base, Optional<ApiConnection> own) {
+        this(base, own, Map.of());
+    }
+
+    private TraefikApi(URI base, Optional<ApiConnection> own, Map<String, String> headers) {
         this.base = base;
         this.own = own;
+        this.headers = headers;
     }
 
     /** Returns a client for the API at that address. It sends no request yet. */
     public static TraefikApi at(URI base) {
         return new TraefikApi(URI.create(base.toString().replaceFirst("/+(api/*)?$", "")), Optional.empty());
+    }
+
+    /** Returns a client for the same address that sends these headers with each request. */
+    TraefikApi sending(Map<String, String> key) {
+        return new TraefikApi(base, own, Map.copyOf(key));
     }
 
     boolean isOwnRouter() {
@@ -197,7 +209,7 @@ public final class TraefikApi {
     private TraefikHttp.Answer fetch(String path) throws IOException {
         return own.isPresent()
                 ? own.get().fetch("/api/" + path)
-                : TraefikHttp.fetch(URI.create(base + "/api/" + path), "application/json");
+                : TraefikHttp.fetch(URI.create(base + "/api/" + path), "application/json", headers);
     }
 
     private JsonNode json(String path, TraefikHttp.Answer answer) throws IOException {

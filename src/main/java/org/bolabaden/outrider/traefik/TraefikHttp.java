@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
@@ -55,15 +56,16 @@ final class TraefikHttp {
      * @throws IOException when the page cannot be read; the message says why
      */
     static String fetch(URI url) throws IOException {
-        return fetch(url, "text/plain;version=0.0.4").text();
+        return fetch(url, "text/plain;version=0.0.4", Map.of()).text();
     }
 
     /** Fetches a page in the given media type. The JDK keeps the connection for the next request. */
-    static Answer fetch(URI url, String accept) throws IOException {
+    static Answer fetch(URI url, String accept, Map<String, String> headers) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);
         connection.setInstanceFollowRedirects(false);
+        headers.forEach(connection::setRequestProperty);
         connection.setRequestProperty("Accept", accept);
         try {
             Answer answer = answer(

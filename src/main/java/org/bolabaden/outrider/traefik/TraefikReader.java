@@ -58,13 +58,25 @@ final class TraefikReader {
             last = search.read(
                     settings,
                     edge,
+                    ApiHeaders.of(provided),
                     api -> read(api, settings, provided),
                     status ->
                             EntryPointRefusal.explain(status, before.running().orElse(TraefikConfig.EMPTY), provided));
             api().ifPresent(health::succeeded);
+            if (edge.isPresent()) {
+                confineOwnRouter(settings);
+            }
         } catch (ApiSearch.NotFoundException failed) {
             last = new TraefikSnapshot(provided, before.running(), before.version());
             report(failed, edge.isPresent(), required);
+        }
+    }
+
+    private void confineOwnRouter(NodeSettings settings) {
+        try {
+            search.confine(settings, last.running().orElseThrow());
+        } catch (IOException unwritable) {
+            // The next reading tries again. The rendered file lies in the same directory, and its writer reports this.
         }
     }
 

@@ -30,7 +30,7 @@ class TraefikNeedsTest {
     }
 
     @Test
-    void theTraefikOfAFirstTutorialLacksThreeFlagsAndAMount() throws IOException {
+    void theTraefikOfAFirstTutorialLacksFourFlagsAndAMount() throws IOException {
         DescribedTraefik traefik = new DescribedTraefik("--providers.docker --entrypoints.web.address=:80"
                         + " --entrypoints.web.http.redirections.entrypoint.to=https --entrypoints.https.address=:443")
                 .usualPorts();
@@ -40,6 +40,7 @@ class TraefikNeedsTest {
 
                 Add to "command" of the service proxy in /srv/stack/compose.yaml:
                     - --api=true
+                    - --entrypoints.https.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2
                     - --entrypoints.https.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2
                     - --providers.file.directory=/outrider
 
@@ -78,7 +79,9 @@ class TraefikNeedsTest {
     @Test
     void aPlainEntryPointThatServesNeedsTheNodesToo() throws IOException {
         assertThat(complete("--entryPoints.web.address=:80").lines())
-                .containsExactly("- --entryPoints.web.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2");
+                .containsExactly(
+                        "- --entryPoints.web.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2",
+                        "- --entryPoints.web.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2");
     }
 
     @Test
@@ -146,6 +149,8 @@ class TraefikNeedsTest {
                 Merge into /srv/stack/traefik.yml:
                     entrypoints:
                       https:
+                        forwardedHeaders:
+                          trustedIPs: ["10.8.0.1", "10.8.0.2"]
                         proxyProtocol:
                           trustedIPs: ["10.8.0.1", "10.8.0.2"]
 
@@ -173,6 +178,7 @@ class TraefikNeedsTest {
                         .publishing("203.0.113.5", 443, 443)
                         .lines())
                 .containsExactly(
+                        "-e TRAEFIK_ENTRYPOINTS_WEBSECURE_FORWARDEDHEADERS_TRUSTEDIPS=10.8.0.1,10.8.0.2",
                         "-e TRAEFIK_ENTRYPOINTS_WEBSECURE_PROXYPROTOCOL_TRUSTEDIPS=10.8.0.1,10.8.0.2",
                         "-e TRAEFIK_PROVIDERS_FILE_DIRECTORY=/outrider",
                         "-v /etc/bolabaden/routes:/outrider",
@@ -186,7 +192,9 @@ class TraefikNeedsTest {
                 .publishing("", 443, 8443);
 
         assertThat(traefik.lines())
-                .containsExactly("- --entryPoints.outside.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2");
+                .containsExactly(
+                        "- --entryPoints.outside.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2",
+                        "- --entryPoints.outside.proxyProtocol.trustedIPs=10.8.0.1,10.8.0.2");
         assertThat(traefik.needs().facts())
                 .contains("HTTPS_ENTRYPOINT=outside")
                 .noneMatch(fact -> fact.startsWith("EDGE"));
@@ -230,7 +238,9 @@ class TraefikNeedsTest {
     @Test
     void aSubnetOfNodesAloneStandsForTheirAddresses() throws IOException {
         assertThat(with("--api" + HTTPS + FILES).subnet("10.8.0.0/24").lines())
-                .containsExactly("- --entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.0/24");
+                .containsExactly(
+                        "- --entryPoints.websecure.forwardedHeaders.trustedIPs=10.8.0.0/24",
+                        "- --entryPoints.websecure.proxyProtocol.trustedIPs=10.8.0.0/24");
     }
 
     @ParameterizedTest

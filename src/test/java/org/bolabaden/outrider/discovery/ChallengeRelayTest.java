@@ -86,7 +86,8 @@ class ChallengeRelayTest {
                                 List.of())),
                         List.of("web"),
                         new Endpoint("127.0.0.1", port),
-                        false);
+                        false,
+                        true);
 
                 await().atMost(Duration.ofSeconds(30)).until(() -> get(traefik, TOKEN), (PROOF + " 200")::equals);
                 assertThat(get(traefik, "u".repeat(43))).isEqualTo(" 404");

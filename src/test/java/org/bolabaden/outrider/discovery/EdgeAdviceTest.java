@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
 import org.bolabaden.outrider.process.FreePorts;
 import org.bolabaden.outrider.registry.DiscoveryRules;
@@ -86,9 +87,22 @@ class EdgeAdviceTest {
     }
 
     @Test
-    void whoHasFollowedItHearsNoMore() throws IOException {
+    void aNodeWithTheProxyHopAloneIsToldWhatADeadHaproxyWouldCost() throws IOException {
         assertThat(advice(
                         "allowACMEByPass: true, proxyProtocol: {trustedIPs: [10.8.0.0/24]}, transport: {respondingTimeouts: {readTimeout: 0s}}",
+                        "httpChallenge: {entryPoint: web}",
+                        "average: 5",
+                        true))
+                .singleElement(InstanceOfAssertFactories.STRING)
+                .startsWith("while another node's HAProxy is down")
+                .endsWith("--entryPoints.websecure.forwardedHeaders.trustedIPs=10.8.0.1,10.8.0.2");
+    }
+
+    @Test
+    void whoHasFollowedItHearsNoMore() throws IOException {
+        assertThat(advice(
+                        "allowACMEByPass: true, proxyProtocol: {trustedIPs: [10.8.0.0/24]}, forwardedHeaders: {trustedIPs: [10.8.0.0/24]},"
+                                + " transport: {respondingTimeouts: {readTimeout: 0s}}",
                         "httpChallenge: {entryPoint: web}",
                         "average: 5",
                         true))

@@ -26,6 +26,7 @@ import org.bolabaden.outrider.render.SiteModel;
 import org.bolabaden.outrider.render.TemplateModel;
 import org.bolabaden.outrider.render.TlsModel;
 import org.bolabaden.outrider.render.TraefikModel;
+import org.bolabaden.outrider.render.TraefikRouters;
 import org.junit.jupiter.api.Test;
 
 /** A tcp service whose port another program of this machine holds. */
@@ -80,7 +81,7 @@ class HeldPortsTest {
                 "v",
                 "node1",
                 haproxy,
-                new TraefikModel("", "", "", false, true, "", true, 1, true, false),
+                new TraefikModel("", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES),
                 List.of(),
                 List.of(service("redis", taken), service("mail", free)),
                 List.of(),

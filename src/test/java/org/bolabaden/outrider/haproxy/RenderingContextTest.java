@@ -19,6 +19,7 @@ import org.bolabaden.outrider.render.KeptModel;
 import org.bolabaden.outrider.render.PreviousOutput;
 import org.bolabaden.outrider.render.TemplateModel;
 import org.bolabaden.outrider.render.TraefikModel;
+import org.bolabaden.outrider.render.TraefikRouters;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -115,7 +116,7 @@ class RenderingContextTest {
                 "v",
                 "node1",
                 haproxy,
-                new TraefikModel("", "", "", false, true, "", true, 1, true, false),
+                new TraefikModel("", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES),
                 List.of(),
                 List.of(),
                 List.of(),

@@ -150,7 +150,8 @@ public final class DiscoveredServices {
                                 new AddressTerms(allowed, ownerOnly, false),
                                 false,
                                 Optional.empty(),
-                                false),
+                                false,
+                                Optional.empty()),
                         new NodeName(node.name()),
                         node.local(),
                         URI.create(node.edge()),
@@ -173,7 +174,8 @@ public final class DiscoveredServices {
                 EntryPoints.UNKNOWN,
                 Instant.EPOCH,
                 List.of(),
-                copies);
+                copies,
+                Optional.empty());
         return new Service(
                 name,
                 Section.HTTP,

@@ -88,6 +88,8 @@ class OutputSecretsTest {
                 "0123456789abcdef",
                 "",
                 "",
+                "",
+                "",
                 List.of("10.8.0.2"),
                 List.of(),
                 List.of(),

@@ -37,7 +37,7 @@ class RendererTest {
                     List.of(),
                     "",
                     ""),
-            new TraefikModel("", "", "", false, true, "", true, 1, true, false),
+            new TraefikModel("", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES),
             List.of(),
             List.of(),
             List.of(),

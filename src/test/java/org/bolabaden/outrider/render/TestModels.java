@@ -29,7 +29,7 @@ final class TestModels {
                         List.of(),
                         "",
                         ""),
-                new TraefikModel("", "", "", false, true, "", true, 1, true, false),
+                new TraefikModel("", "", "", false, true, "", true, 1, true, false, TraefikRouters.OFFERED_MIDDLEWARES),
                 List.of(),
                 List.of(services).stream().map(name -> service(name, weight)).toList(),
                 List.of(),

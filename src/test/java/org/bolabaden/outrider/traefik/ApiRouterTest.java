@@ -118,7 +118,7 @@ class ApiRouterTest {
     void theFileAndTraefiksLogHoldNothingThatOpensTheApi() throws IOException {
         ApiKey key = ApiKey.random();
         try (TraefikProcess traefik = traefik()
-                .file(ApiRouterFile.NAME, ApiRouterFile.text(key, List.of(LOOPBACK), List.of(), false))
+                .file(ApiRouterFile.NAME, ApiRouterFile.text(key, List.of(LOOPBACK), List.of(), true, false))
                 .start()) {
             traefik.awaitRouter(":api");
             Way way = ways(traefik.port("websecure")).direct().getFirst();
@@ -222,10 +222,11 @@ class ApiRouterTest {
     void noEntryPointIsGuessedBesideTheOneThatTheSettingsName(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "node: n1\ntraefik: {https_entrypoint: front}\n");
         NodeSettings settings = new ConfigurationDirectory(directory, Map.of()).settings();
-        ApiRouter router = new ApiRouter(ApiKey.random(), Duration.ZERO);
+        ApiEntryPoints entryPoints = new ApiEntryPoints(Duration.ZERO);
+        ApiRouter router = new ApiRouter(ApiKey.random(), entryPoints);
 
         for (int tries = 0; tries < 6; tries++) {
-            router.ignored();
+            entryPoints.ignored();
             router.keep(directory.resolve("outrider.yaml"), settings.traefik(), List.of(LOOPBACK));
 
             assertThat(directory.resolve(ApiRouterFile.NAME)).content().containsPattern("entryPoints: \\[.?front.?]");
@@ -269,7 +270,7 @@ class ApiRouterTest {
         Path rendered = Files.writeString(elsewhere.resolve("outrider.yaml"), "");
         Files.setPosixFilePermissions(rendered, PosixFilePermissions.fromString(mode));
 
-        new ApiRouter(ApiKey.random(), ApiRouter.PATIENCE)
+        new ApiRouter(ApiKey.random(), new ApiEntryPoints(ApiRouter.PATIENCE))
                 .keep(rendered, NodeSettings.Traefik.DEFAULT, List.of(LOOPBACK));
 
         assertThat(mode(elsewhere)).isEqualTo(mode);

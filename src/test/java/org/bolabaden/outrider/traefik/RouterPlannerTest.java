@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.render.TraefikRouters.OfService;
@@ -39,7 +40,7 @@ class RouterPlannerTest {
                 List.of(service.build()),
                 NodeSettings.Traefik.DEFAULT,
                 new ExistingTraefik(
-                        Optional.empty(), Optional.empty(), List.of(others), KINDS, true, Entrances.UNKNOWN),
+                        Optional.empty(), Optional.empty(), List.of(others), KINDS, true, Entrances.UNKNOWN, Set.of()),
                 before);
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
 import org.bolabaden.outrider.registry.CertificateSettings;
@@ -15,6 +16,7 @@ import org.bolabaden.outrider.registry.Node;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.traefik.OrderRouters;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
  * Maintains the route from this node's proxy to the {@link ChallengeListener}. HAProxy's part of the route is in its
@@ -22,10 +24,12 @@ import org.bolabaden.outrider.traefik.OrderRouters;
  */
 final class ChallengeDoor implements AutoCloseable {
     private final ChallengeListener listener;
+    private final Supplier<Optional<TraefikConfig>> traefik;
     private final EventSink events;
     private Optional<String> fault = Optional.empty();
 
-    ChallengeDoor(Vertx vertx, EventSink events) {
+    ChallengeDoor(Vertx vertx, Supplier<Optional<TraefikConfig>> traefik, EventSink events) {
+        this.traefik = traefik;
         this.listener = new ChallengeListener(vertx);
         this.events = events;
     }
@@ -42,7 +46,11 @@ final class ChallengeDoor implements AutoCloseable {
                 listener.close();
             }
             if (at.isPresent() && !thumbprintsByName.isEmpty()) {
-                OrderRouters.write(settings, thumbprintsByName.keySet(), forTraefik(at.get(), running));
+                OrderRouters.write(
+                        settings,
+                        thumbprintsByName.keySet(),
+                        forTraefik(at.get(), running),
+                        traefik.get().orElse(TraefikConfig.EMPTY));
             } else {
                 OrderRouters.remove(settings);
             }

@@ -24,6 +24,7 @@ import org.bolabaden.outrider.observe.Worker;
 import org.bolabaden.outrider.registry.CertificateSettings;
 import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.Stage;
+import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
  * Orders the fleet's certificates while watcher.yaml has {@code certificates.email}; without it the stage is idle.
@@ -55,12 +56,14 @@ public final class OrderStage implements Stage, CertificateOrderer {
      * Creates the stage without ordering anything.
      *
      * @param offers the routes of this node's Traefik
+     * @param traefik that Traefik's configuration, if its API has shown it
      * @param publicVertx the Vert.x instance that answers requests from the public
      */
     public OrderStage(
             FleetCertificates fleet,
             AccountProofs proofs,
             Supplier<Optional<NodeOffers>> offers,
+            Supplier<Optional<TraefikConfig>> traefik,
             Path stateDirectory,
             Vertx publicVertx,
             EventSink events,
@@ -69,6 +72,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
                 fleet,
                 proofs,
                 offers,
+                traefik,
                 stateDirectory,
                 publicVertx,
                 events,
@@ -80,6 +84,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
             FleetCertificates fleet,
             AccountProofs proofs,
             Supplier<Optional<NodeOffers>> offers,
+            Supplier<Optional<TraefikConfig>> traefik,
             Path stateDirectory,
             Vertx publicVertx,
             EventSink events,
@@ -92,7 +97,7 @@ public final class OrderStage implements Stage, CertificateOrderer {
         this.ways = ways;
         this.files = new OrderFiles(stateDirectory, events);
         this.outcomes = new OrderEvents(events);
-        this.door = new ChallengeDoor(publicVertx, events);
+        this.door = new ChallengeDoor(publicVertx, traefik, events);
         Consumer<Throwable> fault =
                 bug -> events.emit(Event.error("certificate_order_fault").reason(bug.toString()));
         this.orderer = new Worker("certificate-orders", LONGEST_ROUND, AT_REST, Duration.ZERO, this::order, fault);

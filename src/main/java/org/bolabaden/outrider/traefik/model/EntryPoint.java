@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.bolabaden.outrider.registry.AddressRange;
 import org.bolabaden.outrider.registry.HostName;
 
@@ -97,6 +98,16 @@ public record EntryPoint(String name, KeyTree definition) implements Element {
     public Optional<String> redirect() {
         KeyTree target = definition.at("http", "redirections", "entryPoint");
         return target.exists() ? Optional.of(target.at("to").text()) : Optional.empty();
+    }
+
+    /** The priority of the redirection, which only routers with a higher one escape; empty if there is none. */
+    public OptionalLong redirectPriority() {
+        return redirect().isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(definition
+                        .at("http", "redirections", "entryPoint", "priority")
+                        .node()
+                        .asLong(Long.MAX_VALUE));
     }
 
     /** The senders whose {@code X-Forwarded-*} headers Traefik keeps. */

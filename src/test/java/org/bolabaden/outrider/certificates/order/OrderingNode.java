@@ -69,6 +69,7 @@ final class OrderingNode implements AutoCloseable, CertificatePeers {
                 held,
                 AccountProofsTest.under("the token"),
                 Optional::empty,
+                Optional::empty,
                 settings.stateDir(),
                 vertx,
                 events::add,
