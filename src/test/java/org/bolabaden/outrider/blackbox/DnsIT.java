@@ -308,7 +308,7 @@ class DnsIT {
         assertThat(new ObjectMapper().readTree(plan.out()).path("records"))
                 .anyMatch(set -> set.path("state").asText().equals("refused"));
         node(1, "  adopt: true\n");
-        awaitRecords(own(1));
+        awaitRecords(own(1) + " preserve old ddns");
         one.awaitEvent("dns_adopted", event -> true);
     }
 

@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +56,14 @@ class RegistryByPeersIT {
         servedBy.forEach(other -> fleet.visitor(Source.STRANGER).awaitStatus(200, other, Sites.url(site)));
     }
 
+    private void assertThatAChmodTravels(FleetNode from) throws IOException {
+        Set<PosixFilePermission> closed = PosixFilePermissions.fromString("rw-------");
+        Files.setPosixFilePermissions(file(from), closed);
+        fleet.nodes()
+                .forEach(node -> eventually(() ->
+                        assertThat(Files.getPosixFilePermissions(file(node))).isEqualTo(closed)));
+    }
+
     @Test
     void anEditOnAnyNodeIsServedByAllAndAPartitionLosesNoEdit() throws IOException {
         FleetNode alder = fleet.node(1);
@@ -63,6 +74,8 @@ class RegistryByPeersIT {
         add(birch, "first", fleet.nodes());
         add(alder, "second", fleet.nodes());
         assertThat(file(cedar)).content().contains("first", "second");
+
+        assertThatAChmodTravels(birch);
 
         fleet.network().unplug(cedar.name());
         add(cedar, "alone", List.of());
