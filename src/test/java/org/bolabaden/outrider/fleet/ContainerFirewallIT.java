@@ -121,17 +121,27 @@ class ContainerFirewallIT {
         }
     }
 
+    /** The visitor's address as birch's shop sees it, when the container claims the office's in a header. */
+    private static String headerClaimAt(String address) {
+        try (Visitor inside = new Visitor(container, ADDRESS)) {
+            return inside.askAt(address, Visit.of(Sites.url("shop")).with("X-Forwarded-For", OFFICE))
+                    .seen("x-forwarded-for");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"iptables", "nft"})
     void theRuleEndsTheContainersClaimAndNothingElse(String program) throws IOException {
         fleet.visitor(Source.STRANGER).awaitStatus(403, birch, Sites.url("tools"));
         Reports.awaitVisitorsAddress(fleet, alder, Sites.url("shop"));
         eventually(() -> assertThat(claimAt(birch.privateAddress())).contains(" 200"));
+        assertThat(headerClaimAt(birch.privateAddress())).startsWith(OFFICE);
 
         on(alder.name(), ruleOfTheManual(program));
 
         assertThatThrownBy(() -> claimAt(birch.privateAddress())).isInstanceOf(ConnectException.class);
         assertThat(claimAt(birch.publicAddress())).contains(" 403");
+        assertThat(headerClaimAt(birch.publicAddress())).isEqualTo(alder.publicAddress());
         assertThat(claimAt(alder.privateAddress())).contains(" 403");
         try (Visitor inside = new Visitor(container, ADDRESS)) {
             Visit shop = Visit.of(Sites.url("shop"));
