@@ -40,6 +40,8 @@ services:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/traefik", target: /etc/traefik, read_only: true, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/traefik", target: /var/lib/traefik, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/docker-filter", target: /run/docker-filter, read_only: true, bind: {create_host_path: false}}
+      # The authorities and certificates that services.yaml names, under the path that Outrider writes for them.
+      - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/secrets/registry", target: /etc/bolabaden/secrets/registry, read_only: true, bind: {create_host_path: false}}
       # Traefik empties this at its start and downloads the catalogue's plugins into it, so two Traefiks cannot share it.
       - {type: tmpfs, target: /plugins-storage}
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/traefik/plugins-local", target: /plugins-local, read_only: true, bind: {create_host_path: false}}
@@ -57,10 +59,13 @@ services:
     read_only: true
     # The image's own user. Its sockets are given to its group, which outrider is in.
     user: "99:99"
+    # The group that may read the authorities and certificates which services.yaml names.
+    group_add: ["65532"]
     command: ["haproxy", "-W", "-S", "/run/haproxy/master.sock,mode,660", "-f", "/etc/haproxy/base.cfg", "-f", "/etc/haproxy/conf.d"]
     ulimits: {nofile: {soft: 65536, hard: 65536}}
     volumes:
       - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/haproxy", target: /etc/haproxy, read_only: true, bind: {create_host_path: false}}
+      - {type: bind, source: "${BOLABADEN_ETC:-/etc/bolabaden}/secrets/registry", target: /etc/bolabaden/secrets/registry, read_only: true, bind: {create_host_path: false}}
       - {type: bind, source: "${BOLABADEN_STATE:-/var/lib/bolabaden}/haproxy-run", target: /run/haproxy, bind: {create_host_path: false}}
     healthcheck:
       test: ["CMD", "bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/8404 && printf 'GET /healthz HTTP/1.0\\r\\n\\r\\n' >&3 && grep -q ' 200 ' <&3"]
