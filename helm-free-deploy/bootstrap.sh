@@ -192,6 +192,7 @@ if [ $DRY = no ]; then
     trap 'say "stopped half-way: run this again, and it finishes what it began" >&2; exit 130' INT TERM
     if [ ${#CHANGES[@]} -gt 0 ]; then WRITE=yes make_all; fi
     if [ $START = yes ]; then
+        # shellcheck disable=SC2034 # read by lib/containers.sh
         COMPOSE_ENV=${SETTINGS[BOLABADEN_ETC]}/.env
         start_containers || exit 1
         rm -f "$(unfinished)"

@@ -76,7 +76,7 @@ remove_files() {
     # `outrider node add` copies the scripts to this place, whatever BOLABADEN_STATE is.
     if [ "$STATE" = /var/lib/bolabaden ] || [[ $HERE == /var/lib/bolabaden/bundle/* ]]; then rm -rf /var/lib/bolabaden/bundle{,.next}; fi
     for file in "$ETC" "$STATE"; do
-        if is_dedicated "$file"; then remove_empty "$file"; fi
+        if is_dedicated "$file" || rm "$file/$TOP_MARK" 2>/dev/null; then remove_empty "$file"; fi
     done
 }
 

@@ -2,6 +2,7 @@
 # every other host gets those by hard links, in a second, and calls the images what compose.yaml calls them.
 # shellcheck shell=bash
 
+# shellcheck source=.ci/lib/jdk.sh
 . "$CI/lib/jdk.sh"
 
 # Changes with whatever the images are made of.
@@ -117,7 +118,7 @@ make_context() { # DIRECTORY
     # HAProxy's libraries lie in a directory of its own, whose place is written into the program.
     cp -a "$OUTRIDER_CACHE/haproxy/3.2" "$1/haproxy"
     (
-        cd "$1/haproxy"
+        cd "$1/haproxy" || exit
         loader=$(find . -name 'ld-linux*' | sort | head -n 1) libraries=$(dirname "$(find . -name libc.so.6 | head -n 1)")
         patchelf --set-interpreter "/opt/haproxy/${loader#./}" --force-rpath --set-rpath "/opt/haproxy/${libraries#./}" haproxy
     )

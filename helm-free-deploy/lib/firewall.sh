@@ -52,17 +52,17 @@ how_to_open() { # PROGRAM CHAIN...
 # Warns of each chain that closes a port for visitors. Returns 1 if there is one.
 check_visitors_ports() { # RULES 4|6 MANAGER
     local port place program chain
-    local -A ports=()
+    local -A closed=()
     for port in 80 443; do
-        while read -r place; do ports[$place]+="${ports[$place]:+ and }$port"; done < <(closed_by "$1" "$2" $port)
+        while read -r place; do closed[$place]+="${closed[$place]:+ and }$port"; done < <(closed_by "$1" "$2" $port)
     done
-    for place in "${!ports[@]}"; do
+    for place in "${!closed[@]}"; do
         read -r program chain <<<"$place"
         if [[ $3:$program == ufw:ip*tables* || $3:$chain == firewalld:*firewalld* || $3:$program == firewalld:ip*tables* ]]; then program=$3; fi
-        warn "the firewall closes TCP ${ports[$place]} over IPv$2 ($program, chain $chain). Visitors and the certificate authority need" \
+        warn "the firewall closes TCP ${closed[$place]} over IPv$2 ($program, chain $chain). Visitors and the certificate authority need" \
             "80 and 443: $(how_to_open "$program" "${chain%% *}" "${chain#* }")"
     done
-    [ ${#ports[@]} -eq 0 ]
+    [ ${#closed[@]} -eq 0 ]
 }
 
 check_nodes_ports() {

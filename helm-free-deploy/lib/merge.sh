@@ -31,9 +31,12 @@ made_by_release() { # TEMPLATE FILE
     fill "$best" | for_discovery
 }
 
+# Adds to each placeholder the key that it belongs to. Otherwise diff may take one list for another, and move the owner's addresses.
+name_lists() { awk '/^ *(proxyProtocol|forwardedHeaders):/ { key = $1 } /^ *@TRUSTED_NODES@$/ { $0 = $0 key } { print }'; }
+
 merge_neighbours() { # DIRECTORY
     diff "$1/made" "$1/yours" >"$1/yours.diff" || true
-    diff "$1/made" "$1/new" >"$1/new.diff" || true
+    diff "$1/made" "$1/next" >"$1/new.diff" || true
     awk -f "$HERE/lib/merge.awk" "$1/yours.diff" "$1/new.diff" "$1/made" >"$1/neighbours" && mv "$1/neighbours" "$1/joined"
 }
 
@@ -46,16 +49,17 @@ put_merged() { # TEMPLATE PATH
     if [ ! -s "$file" ]; then
         cp "$work/new" "$work/merged"
     else
-        if [ -e "$ROOT$made" ]; then cat "$ROOT$made"; else made_by_release "$1" "$file"; fi >"$work/made"
-        fold_nodes <"$file" >"$work/yours"
-        if ! diff3 -m -E -L yours -L before -L new "$work/yours" "$work/made" "$work/new" >"$work/joined" &&
+        if [ -e "$ROOT$made" ]; then cat "$ROOT$made"; else made_by_release "$1" "$file"; fi | name_lists >"$work/made"
+        fold_nodes <"$file" | name_lists >"$work/yours"
+        name_lists <"$work/new" >"$work/next"
+        if ! diff3 -m -E -L yours -L before -L new "$work/yours" "$work/made" "$work/next" >"$work/joined" &&
             ! merge_neighbours "$work"; then
             sed -n '/^<<<<<<< /,/^>>>>>>> /s/^/    /p' "$work/joined" >&2
             rm -r "$work"
             die "nothing was changed: your change of $file touches lines that change now, see above." \
                 "Write the new lines in place of yours, run this again, and then make your change anew"
         fi
-        if ! awk -f "$HERE/lib/trusted.awk" "$work/joined" >"$work/merged"; then
+        if ! sed 's/\(@TRUSTED_NODES@\)[A-Za-z]*:$/\1/' "$work/joined" | awk -f "$HERE/lib/trusted.awk" >"$work/merged"; then
             rm -r "$work"
             die "nothing was changed: the nodes' addresses cannot be added to your forwardedHeaders in $file." \
                 "Write it without aliases, with each key and each address on a line of its own, and run this again"

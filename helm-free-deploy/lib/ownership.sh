@@ -4,9 +4,11 @@
 
 ETC_DIRECTORIES=(traefik haproxy docker-filter prometheus loki alloy grafana)
 
-# Each directory of BOLABADEN_STATE that a program fills, and the user whose files those are.
-declare -A USER_OF=([haproxy-run]=99 [docker-filter]=0 [outrider]=65532 [redis]=999 [sentinel]=999 [prometheus]=65534 [loki]=10001
-    [alloy]=0 [grafana]=472)
+# Each directory of BOLABADEN_STATE that a program fills, and the user whose files those are. The filter makes only a socket.
+declare -A USER_OF=([haproxy-run]=99 [docker-filter]=65532 [outrider]=65532 [redis]=999 [sentinel]=999 [prometheus]=65534
+    [loki]=10001 [alloy]=0 [grafana]=472)
+
+TOP_MARK=.made-by-bootstrap
 
 exists() { [ -e "$1" ] || [ -L "$1" ]; } # PATH
 
@@ -66,8 +68,13 @@ check_directories() {
 # Makes the two directories. One that is there keeps its owner, and its mode unless Outrider could not read its settings.
 make_top_directories() {
     local etc=${SETTINGS[BOLABADEN_ETC]} path
-    for path in "$etc" "${SETTINGS[BOLABADEN_STATE]}"; do
-        if [ ! -d "$ROOT$path" ]; then directory 0755 0:0 "$path"; fi
+    for path in "${SETTINGS[BOLABADEN_STATE]}" "$etc"; do
+        if [ ! -d "$ROOT$path" ]; then
+            directory 0755 0:0 "$path"
+            if ! is_dedicated "$path"; then
+                echo "Made by bootstrap.sh, so uninstall.sh removes this directory when it is empty." | put 0644 0:0 "$path/$TOP_MARK"
+            fi
+        fi
     done
     if [ -d "$ROOT$etc" ] && ! is_open_to_all "$ROOT$etc"; then
         changed "$ROOT$etc: all users may read"

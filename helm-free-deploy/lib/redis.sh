@@ -6,14 +6,14 @@
 redis_has_run() { [ -n "$(find "$ROOT${SETTINGS[BOLABADEN_STATE]}/redis" -mindepth 1 ! -name redis.conf -print -quit 2>/dev/null)" ]; }
 
 make_redis_files() {
-    local state=${SETTINGS[BOLABADEN_STATE]}
+    local state=${SETTINGS[BOLABADEN_STATE]} sentinel=${SETTINGS[BOLABADEN_STATE]}/sentinel/sentinel.conf
     if ! redis_has_run; then
         { fill redis/redis.conf.in && follow_primary; } | put 0600 999:999 "$state/redis/redis.conf"
     fi
-    if ! grep -qs '^sentinel myid' "$ROOT$state/sentinel/sentinel.conf"; then
-        fill redis/sentinel.conf.in | with_sentinel_password | put 0600 999:999 "$state/sentinel/sentinel.conf"
-    elif [ -n "$(public_nodes)" ]; then
-        with_sentinel_password <"$ROOT$state/sentinel/sentinel.conf" | put 0600 999:999 "$state/sentinel/sentinel.conf"
+    if ! grep -qs '^sentinel myid' "$ROOT$sentinel"; then
+        fill redis/sentinel.conf.in | with_sentinel_password | put 0600 999:999 "$sentinel"
+    elif [ "$(with_sentinel_password <"$ROOT$sentinel")" != "$(<"$ROOT$sentinel")" ]; then
+        with_sentinel_password <"$ROOT$sentinel" | put 0600 999:999 "$sentinel"
     fi
 }
 

@@ -9,7 +9,7 @@ files_of_user() { find -H "$1" -mindepth 1 ! -type d \( -uid "$2" -o -type s \) 
 # Prints the paths in ETC, relative to it, that hold the fleet's secrets or keys.
 made_secrets() {
     printf 'secrets/%s\n' peers_token redis_password cf_api_token api_token
-    printf '%s\n' traefik/dynamic/bolabaden.yaml haproxy/conf.d/outrider.cfg
+    printf '%s\n' traefik/dynamic/bolabaden{,-api}.yaml haproxy/conf.d/outrider.cfg
     find -H traefik/dynamic "${OUTRIDERS_FILES[@]}" ! -type d 2>/dev/null || true
     { files_of_user traefik/dynamic 65532 && files_of_user haproxy/conf.d 65532; } | grep -E '/\.?(outrider|bolabaden)' || true
 }
@@ -69,11 +69,15 @@ remove_users_files() { # DIRECTORY USER
 
 remove_state() {
     local name
+    remove_users_files "$STATE/haproxy-run" "${USER_OF[outrider]}"
     for name in "${!USER_OF[@]}"; do
         if is_used "$name"; then remove_users_files "$STATE/$name" "${USER_OF[$name]}"; fi
         remove_empty "$STATE/$name"
     done
-    if is_dedicated "$STATE" || has_resolver; then rm -f "$STATE/traefik/acme.json"; fi
+    # A node whose certificates Outrider orders by now still has the file of its former resolver.
+    if has_resolver || { is_dedicated "$STATE" && grep -qs '"cloudflare":' "$STATE/traefik/acme.json"; }; then
+        rm -f "$STATE/traefik/acme.json"
+    fi
     rm -rf "$STATE/traefik/outrider-tmp"
     rm -f "$STATE"/made/{traefik.yml,certificates.yaml,base.cfg}{,.sha256} "$STATE/.unfinished"
     remove_empty "$STATE/traefik" "$STATE/made"

@@ -43,7 +43,7 @@ class OwnersChangesTest {
                 "level: INFO",
                 "level: DEBUG");
         node.edit(node.etc().resolve("haproxy/base.cfg"), "maxconn 8000", "maxconn 9000");
-        String trusted = "/entryPoints/websecure/proxyProtocol/trustedIPs";
+        String trusted = "/entryPoints/websecure/forwardedHeaders/trustedIPs";
 
         again("--nodes", TWO, "--set", "TRAEFIK_READ_TIMEOUT=1h");
         assertThat(traefik(node).at(trusted)).hasToString("[\"10.8.0.1\",\"10.8.0.2\",\"198.51.100.7\"]");

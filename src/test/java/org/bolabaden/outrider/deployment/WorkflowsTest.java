@@ -22,7 +22,7 @@ class WorkflowsTest {
     private static final Path WORKFLOWS = Path.of(".github/workflows");
     private static final Path STEPS = Path.of(".ci/release");
 
-    private static String tool(String name) {
+    static String tool(String name) {
         Path program = Debian.cache().resolve("actionlint").resolve(name);
         if (!"true".equals(System.getenv("CI"))) {
             assumeTrue(Files.isExecutable(program), name + " is absent: run .ci/actionlint");
@@ -43,9 +43,8 @@ class WorkflowsTest {
     }
 
     @Test
-    void actionlintAndShellcheckFindNothing() throws IOException {
+    void actionlintFindsNothing() throws IOException {
         passes(WORKFLOWS, tool("actionlint"), "-shellcheck=" + tool("shellcheck"));
-        passes(STEPS, tool("shellcheck"), "--external-sources");
     }
 
     @Test

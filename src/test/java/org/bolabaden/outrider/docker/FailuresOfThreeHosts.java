@@ -203,7 +203,10 @@ class FailuresOfThreeHosts {
         await().atMost(Duration.ofSeconds(10))
                 .during(Duration.ofMillis(500))
                 .until(() -> nodes.three().stream()
-                        .map(one -> one.sh("curl -sS http://127.0.0.1:8082/api/http/services"))
+                        .map(one -> one.sh("""
+                                key=$(grep -o 'Bearer [^`]*' /etc/bolabaden/traefik/dynamic/bolabaden-api.yaml)
+                                curl -sS -H "Authorization: $key" http://127.0.0.1:8082/api/http/services
+                                """))
                         .allMatch(services -> services.matches(up) && services.contains("passiveHealthCheck")));
     }
 

@@ -1,0 +1,154 @@
+package org.bolabaden.outrider.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.bolabaden.outrider.blackbox.Debian;
+import org.bolabaden.outrider.deployment.InstallerHosts.Host;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A fleet grows by {@code outrider node add} over ssh, and shrinks by {@code node remove} and {@code uninstall}. */
+class NodesComeAndGoIT {
+    private static final String ADD_SECOND = "outrider node add root@10.99.0.12";
+    private static final String ADD_THIRD = "outrider node add root@10.99.0.13";
+    private static final String WHAT_IS_INSTALLED = """
+            docker ps -a --format '{{.Names}}'
+            docker images --format '{{.Repository}}' | grep ^outrider || true
+            find /etc/bolabaden /var/lib/bolabaden -name 'kept-*' -prune -o ! -type d -print 2>/dev/null || true
+            find /usr/local/bin /etc/sysctl.d -name '*outrider*'
+            """;
+
+    @Test
+    void hostsJoinAndLeaveAliveOrDead(@TempDir Path directory) {
+        try (InstallerHosts hosts = new InstallerHosts(directory)) {
+            Host first = hosts.up(1);
+            Host second = hosts.up(2);
+            Host third = hosts.up(3);
+
+            aNodeOfTheReleaseIsUpgraded(first);
+            aHostBehindAFirewallIsRefused(first, second);
+            aHostJoins(first, second);
+            anInterruptedAddIsFinishedByTheNext(first, second, third);
+            aLivingNodeIsRemovedAndUninstalled(first, second, third);
+            aDeadNodeIsForgotten(first, third);
+
+            first.sh("outrider uninstall --yes --purge");
+            assertThat(first.sh(WHAT_IS_INSTALLED)).isEqualTo("/etc/bolabaden/secrets/registry/password\n");
+            assertThat(first.sh("ls -A /var/lib")).doesNotContain("bolabaden");
+        }
+    }
+
+    private static void aNodeOfTheReleaseIsUpgraded(Host first) {
+        first.sh(first.bootstrapOf("0946195"));
+        first.sh("""
+                echo '192.0.2.9 nas.home' >>/etc/hosts
+                sed -i 's|^    transport:|    forwardedHeaders: {trustedIPs: [198.51.100.200]}\\n&|' /etc/bolabaden/traefik/traefik.yml
+                """);
+
+        assertThat(first.sh("/run/checkout/helm-free-deploy/upgrade.sh --anyway"))
+                .contains("replace traefik", "is up to date");
+
+        assertThat(whatNamesTheNodes(first).getLast())
+                .containsPattern("forwardedHeaders:\\s+trustedIPs:\\s+- \"10.99.0.11\".*\\s+- 198.51.100.200");
+        assertThat(first.sh("docker inspect -f '{{.service}}' bolabaden-traefik-1"))
+                .contains("/plugins-storage", "host.docker.internal=127.0.0.1", "nas.home=192.0.2.9");
+    }
+
+    private static void aHostBehindAFirewallIsRefused(Host first, Host second) {
+        second.sh("iptables -A INPUT -p tcp --dport 443 -j REJECT");
+
+        Debian.Ended ended = first.tries(ADD_SECOND);
+
+        assertThat(ended.exit()).as(ended.said()).isOne();
+        assertThat(ended.said())
+                .contains(
+                        "node2.example.org: WARNING: the firewall closes TCP 443 ",
+                        "node1.example.org does not reach node2.example.org at 10.99.0.12, port 443",
+                        "nothing was changed");
+        assertThat(second.sh(WHAT_IS_INSTALLED)).isEmpty();
+        assertForgotten("10.99.0.12", first);
+        second.sh("iptables -F INPUT");
+    }
+
+    private static void aHostJoins(Host first, Host second) {
+        first.sh("echo fleets-secret >/etc/bolabaden/secrets/registry/password");
+
+        assertThat(first.sh(ADD_SECOND)).contains("bring the images", "node2.example.org is a node, one of 2");
+
+        String secrets =
+                "cd /etc/bolabaden/secrets; cat peers_token registry/password; stat -c '%a %u:%g' . peers_token";
+        assertThat(second.sh(secrets)).isEqualTo(first.sh(secrets));
+        assertKnown("10.99.0.12", first, second);
+    }
+
+    private static void anInterruptedAddIsFinishedByTheNext(Host first, Host second, Host third) {
+        third.sh("touch /run/docker/hold");
+
+        String said = first.sh("""
+                set -m
+                %s &
+                until ssh 10.99.0.13 test -e /run/docker/held; do kill -0 $!; sleep 0.5; done
+                kill -INT -- -$!
+                wait $! || echo "exit $?"
+                """.formatted(ADD_THIRD));
+        assertThat(said).contains("stopped half-way", "exit 130").doesNotContain("is a node");
+        third.sh("rm /run/docker/hold");
+
+        assertThat(first.sh(ADD_THIRD)).contains("node3.example.org is a node, one of 3");
+        assertKnown("10.99.0.13", first, second, third);
+    }
+
+    private static void aLivingNodeIsRemovedAndUninstalled(Host first, Host second, Host third) {
+        second.sh("echo 'http: {}' >/etc/bolabaden/traefik/dynamic/mine.yaml");
+        String token = first.sh("cat /etc/bolabaden/secrets/peers_token");
+        assertThat(second.tries("outrider uninstall --yes").said()).contains("is one of 3 nodes");
+
+        assertThat(third.sh("outrider node remove node2")).contains("node2.example.org is removed; nodes left: 2");
+
+        assertForgotten("10.99.0.12", first, third);
+        assertThat(second.sh(WHAT_IS_INSTALLED)).isEqualTo("/etc/bolabaden/traefik/dynamic/mine.yaml\n");
+        assertThat(second.sh("find /var/lib/bolabaden/kept-* -type f -exec cat {} +"))
+                .contains("NODE=\"node2.example.org\"")
+                .doesNotContain(token);
+        assertThat(third.sh("outrider drains")).doesNotContain("node2");
+    }
+
+    private static void aDeadNodeIsForgotten(Host first, Host third) {
+        third.crash();
+        await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> first.tries("outrider peers").exit() == 1);
+
+        assertThat(first.sh("outrider node remove 10.99.0.13"))
+                .contains("which is not heard", "nodes left: 1", "still has the fleet's secrets");
+
+        assertForgotten("10.99.0.13", first);
+    }
+
+    /** The registry, node.env, and the settings with which the only Traefik has started. */
+    private static List<String> whatNamesTheNodes(Host host) {
+        assertThat(host.sh("docker ps -a --format '{{.Names}}' | grep traefik")).isEqualTo("bolabaden-traefik-1\n");
+        return List.of(
+                host.sh("cat /etc/bolabaden/services.yaml"),
+                host.sh("cat /etc/bolabaden/node.env"),
+                host.sh("docker inspect -f '{{.Settings}}' bolabaden-traefik-1"));
+    }
+
+    private static void assertKnown(String address, Host... hosts) {
+        for (Host host : hosts) {
+            assertThat(whatNamesTheNodes(host))
+                    .allSatisfy(text -> assertThat(text).contains("10.99.0.11", address));
+        }
+    }
+
+    private static void assertForgotten(String address, Host... hosts) {
+        for (Host host : hosts) {
+            assertThat(whatNamesTheNodes(host))
+                    .allSatisfy(text -> assertThat(text).contains("10.99.0.11").doesNotContain(address));
+        }
+    }
+}
