@@ -75,6 +75,11 @@ public final class Authority {
         return directory.resolve("root.pem");
     }
 
+    /** A file with {@link #own} and {@link #root}, as the installer's {@code --ca-file} wants it. */
+    Path roots() throws IOException {
+        return Files.writeString(directory.resolve("roots.pem"), Files.readString(own()) + Files.readString(root()));
+    }
+
     /** How many certificates it has issued. */
     public long issued() throws IOException {
         return Files.readAllLines(directory.resolve("log")).stream()

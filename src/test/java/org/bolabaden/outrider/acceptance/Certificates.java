@@ -6,7 +6,8 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import org.bolabaden.outrider.fleet.Daemon;
+import org.bolabaden.outrider.fleet.InstalledNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,12 +17,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedCluster.class)
 class Certificates {
     private static final String VAULT = "vault.bolabaden.org";
+    private static final String AUTHORITY = InstalledNode.ETC + "/secrets/registry/vault-ca.pem";
     private static final int PORT = 8443;
 
     private final TestCluster stage;
     private final Node node;
     private final Path directory;
-    private Program vault;
+    private Daemon vault;
 
     Certificates(TestCluster stage) throws IOException {
         this.stage = stage;
@@ -33,24 +35,15 @@ class Certificates {
     void aVaultOnNode3() throws IOException {
         authority("ours");
         authority("somebody-elses");
-        Files.writeString(directory.resolve("nginx.conf"), NginxConfiguration.of("""
+        for (Node one : stage.nodes()) {
+            Files.copy(directory.resolve("ours.pem"), one.installed().path(AUTHORITY));
+        }
+        vault = node.nginx("vault", """
             listen %d ssl;
             ssl_certificate own.pem;
             ssl_certificate_key own.key;
             location / { return 200 "served by node3\\n"; }
-            """.formatted(PORT)));
-        vault = new Program(
-                stage.network(),
-                node.name(),
-                directory.resolve("log"),
-                List.of(
-                        "nginx",
-                        "-p",
-                        directory + "/",
-                        "-c",
-                        directory.resolve("nginx.conf").toString(),
-                        "-e",
-                        "error.log"));
+            """.formatted(PORT));
     }
 
     @AfterEach
@@ -87,13 +80,12 @@ class Certificates {
     }
 
     private String registry() {
-        return stage.registry(3)
-                .replace("tcp:\n", """
-                      %s:
-                        tls: {ca: %s, server_name: vault.internal}
-                        backends: [{url: "https://%s:%d"}]
-                    tcp:
-                    """.formatted(VAULT, directory.resolve("ours.pem"), node.address(), PORT));
+        return stage.registry(3) + """
+                  %s:
+                    https: {required: false}
+                    tls: {ca: %s, server_name: vault.internal}
+                    backends: [{url: "https://%s:%d"}]
+                """.formatted(VAULT, AUTHORITY, node.address(), PORT);
     }
 
     private boolean everybody(String answer) {
@@ -109,7 +101,7 @@ class Certificates {
 
         await().atMost(TestCluster.PATIENCE).until(() -> everybody("200 served by node3"));
         // Thirty days, less some seconds: what the alerts on expiring certificates go by.
-        assertThat(node.sidecar().get("/metrics", "text/plain").body())
+        assertThat(node.sidecar().get("/metrics").body())
                 .containsPattern("outrider_tls_certificate_expiry_seconds\\{[^}]*" + VAULT + "[^}]*} 2[.]?59[0-9.E]+");
 
         vault.kill();
@@ -121,8 +113,7 @@ class Certificates {
                 .until(() -> stage.nodes().stream()
                         // It may have gone down before, for being away.
                         .map(one -> one.sidecar()
-                                .get("/api/v1/services/" + VAULT)
-                                .json()
+                                .json("/api/v1/services/" + VAULT)
                                 .at("/backends/0"))
                         .allMatch(backend -> backend.path("status").asText().equals("down")
                                 && backend.at("/last_check/reason").asText().startsWith("tls:")));

@@ -112,7 +112,7 @@ class Chaos {
                         "outrider killed",
                         Duration.ofSeconds(5),
                         () -> node.sidecar().kill(),
-                        () -> node.sidecar().launch()),
+                        () -> node.sidecar().start()),
                 new Fault(
                         "link down",
                         Duration.ofSeconds(8),

@@ -54,7 +54,7 @@ class FailureStories {
 
     private static void startAll(Node node) {
         STACK.forEach(what -> node.program(what).start());
-        node.sidecar().start();
+        node.startSidecar();
     }
 
     @Test
@@ -149,7 +149,7 @@ class FailureStories {
         new Scenario(stage, "killed, and started again after a while: outrider")
                 .happens(() -> node.sidecar().kill())
                 .settlesWhen(() -> !node.sidecar().isRunning())
-                .mended(() -> node.sidecar().start())
+                .mended(() -> node.startSidecar())
                 .neverFailed(TestCluster.SITE, TestCluster.DOZZLE);
     }
 
@@ -186,7 +186,7 @@ class FailureStories {
                 })
                 .neverFailed(TestCluster.SITE, TestCluster.DOZZLE);
 
-        assertThat(node.sidecar().events())
+        assertThat(node.events())
                 .filteredOn(event -> event.path("ts")
                                 .asText()
                                 .compareTo(Instant.now().plusSeconds(1800).toString())

@@ -55,14 +55,14 @@ final class LostWrites {
     }
 
     private long bound(Node at, Harm harm, Duration lasted) {
-        Duration untilRedisStops = Node.MAX_LAG.plus(LAG_IS_NOTICED);
+        Duration untilRedisStops = at.maxReplicaLag().plus(LAG_IS_NOTICED);
         Duration unreplicated =
                 switch (harm) {
                     case REDIS_DIES -> at.name().equals(before.primary()) ? Duration.ZERO : untilRedisStops;
                     case REPLICAS_LEAVE -> untilRedisStops;
                     case REPLICAS_LAG -> lasted.plus(SENTINELS_HELLO);
                 };
-        Duration stale = before.inSync() ? Duration.ZERO : Node.DOWN_AFTER.multipliedBy(STALEST_REPLICA);
+        Duration stale = before.inSync() ? Duration.ZERO : at.sentinelDownAfter().multipliedBy(STALEST_REPLICA);
         return unreplicated.plus(stale).toMillis() / LoadGenerator.WRITE_EVERY_MILLIS + 1;
     }
 

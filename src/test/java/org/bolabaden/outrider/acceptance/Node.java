@@ -1,274 +1,212 @@
 package org.bolabaden.outrider.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.bolabaden.outrider.blackbox.Namespaces;
-import org.bolabaden.outrider.blackbox.NodesInNamespaces;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.blackbox.Sidecar;
-import org.bolabaden.outrider.traefik.TraefikProcess;
+import org.bolabaden.outrider.deployment.Deployment;
+import org.bolabaden.outrider.fleet.Daemon;
+import org.bolabaden.outrider.fleet.FleetNode;
+import org.bolabaden.outrider.fleet.InstalledNode;
+import org.bolabaden.outrider.fleet.NodeOutrider;
 
-/** One node with its whole stack, each program with its files in the node's directory. */
+/** A node that the installer has made, with its owner's settings, two applications, and a disk and a clock that a story can spoil. */
 final class Node implements Door {
     /** The port of HAProxy's frontend for redis-main on each node. */
-    static final int REDIS_FRONT = 6390;
+    static final int REDIS_FRONT = 6379;
 
-    static final int REDIS = 6379;
+    static final int REDIS = 6380;
     static final int SENTINEL = 26379;
-    /** Redis' {@code min-replicas-max-lag}. */
-    static final Duration MAX_LAG = Duration.ofSeconds(2);
-    /** Sentinel's {@code down-after-milliseconds}. */
-    static final Duration DOWN_AFTER = Duration.ofSeconds(2);
-
     static final int SITE = 8080;
     static final int DOZZLE = 9999;
+
     // Debian's libfaketime; without it the loader says so and goes on, and the one test that needs it fails.
     private static final String FAKETIME = "/usr/$LIB/faketime/libfaketimeMT.so.1";
+    private static final String CLOCK = InstalledNode.ETC + "/clock";
+    private static final String DNS_KEY = InstalledNode.ETC + "/secrets/dns_key";
 
-    private final int number;
-    private final NodesInNamespaces nodes;
-    private final Map<String, Program> programs = new LinkedHashMap<>();
+    private final FleetNode host;
+    private final InstalledNode installed;
+    private final Map<String, Daemon> applications = new HashMap<>();
 
-    Node(NodesInNamespaces nodes, int number, PublicDns dns, Authority authority) throws IOException {
-        this.nodes = nodes;
-        this.number = number;
-        mountDisk();
-        Files.createDirectories(provided());
-        Files.createDirectories(tcp().getParent());
-        Files.writeString(clock(), "+0\n");
-        if (number == 2) {
-            sidecar()
-                    .environment("LD_PRELOAD", FAKETIME)
-                    .environment("FAKETIME_TIMESTAMP_FILE", clock().toString())
-                    .environment("FAKETIME_CACHE_DURATION", "1")
-                    // Timers use the monotonic clock, which a jump of the wall clock must not move.
-                    .environment("FAKETIME_DONT_FAKE_MONOTONIC", "1")
-                    // With libfaketime's monotonic fix, timed waits return at once and the sidecar spins.
-                    .environment("FAKETIME_FORCE_MONOTONIC_FIX", "0");
-        }
-        redis();
+    Node(FleetNode host) {
+        this.host = host;
+        installed = host.installed();
         nginx("site", SITE);
         nginx("dozzle", DOZZLE);
-        program("haproxy", "haproxy", "-W", "-db", "-S", masterSocket().toString(), "-f", tcp().toString());
-        List<String> traefik = new ArrayList<>(List.of("env", "LEGO_CA_CERTIFICATES=" + authority.own()));
-        traefik.addAll(dns.acmeEnvironment());
-        traefik.addAll(List.of(TraefikProcess.program().toString(), "--configfile=" + traefikFile()));
-        program("traefik", traefik.toArray(String[]::new));
     }
 
-    String name() {
-        return NodesInNamespaces.name(number);
+    /** What the owner adds to the installer's files: the registry's repository, and the public DNS. */
+    void configure(String repository, PublicDns dns) {
+        host.write("etc/resolv.conf", "nameserver " + PublicDns.ADDRESS + "\n");
+        host.write(
+                "etc/bolabaden/distribution.yaml", "method: git\nrepo: " + repository + "\ninterval: 1s\ntimeout: 10s\n");
+        shell("install -m 640 -g 65532 \"$1\" \"$2\"", dns.key(), installed.path(DNS_KEY));
+        installed.watcher().edit(text -> text + """
+                # Each test is another death of the same backends within minutes, which would count as flapping.
+                health_checks: {flap: off}
+                dns:
+                  provider: rfc2136
+                  server: "%s:53"
+                  zone: bolabaden.org
+                  key_file: %s
+                  names: ["*.bolabaden.org", bolabaden.org]
+                  address: %s
+                  interval: 5s
+                  withdraw_on: {unhealthy_edge: {check: "http://127.0.0.1/", host: bolabaden.org, after: 5s}}
+                """.formatted(PublicDns.ADDRESS, DNS_KEY, address()));
     }
 
-    @Override
-    public String address() {
-        return NodesInNamespaces.address(number);
-    }
-
-    Path home() {
-        return nodes.home(number);
-    }
-
-    Sidecar sidecar() {
-        return nodes.sidecar(number);
-    }
-
-    Namespaces network() {
-        return nodes.network();
-    }
-
-    /** A small tmpfs for the sidecar's state and the proxies' files, which a test can safely fill. */
-    Path disk() {
-        return home().resolve("disk");
-    }
-
-    private void mountDisk() throws IOException {
-        Files.createDirectories(disk());
-        mount("mount", "-t", "tmpfs", "-o", "size=2m", "outrider-acceptance", disk().toString());
-    }
-
-    /** Unmounts the disk, which discards its files. */
-    void releaseDisk() {
-        mount("umount", "-l", disk().toString());
-    }
-
-    private static void mount(String... command) {
-        try {
-            int exit = new ProcessBuilder(command)
-                    .inheritIO()
-                    .start()
-                    .onExit()
-                    .join()
-                    .exitValue();
-            if (exit != 0) {
-                throw new AssertionError("failed: " + String.join(" ", command));
-            }
-        } catch (IOException failed) {
-            throw new AssertionError(failed);
-        }
-    }
-
-    /** Traefik's directory, into which the sidecar renders. */
-    Path provided() {
-        return disk().resolve("dynamic");
-    }
-
-    Path tcp() {
-        return disk().resolve("haproxy").resolve("tcp.cfg");
-    }
-
-    Path http() {
-        return provided().resolve("bolabaden.yaml");
-    }
-
-    private Path masterSocket() {
-        return home().resolve("m.sock");
-    }
-
-    Path socket() {
-        return home().resolve("h.sock");
-    }
-
-    /** {@code redis}, {@code sentinel}, {@code site}, {@code dozzle}, {@code haproxy} or {@code traefik}. */
-    Program program(String what) {
-        return programs.get(what);
-    }
-
-    private void program(String what, String... command) throws IOException {
-        Path directory = Files.createDirectories(home().resolve(what));
-        programs.put(what, new Program(network(), name(), directory.resolve("log"), List.of(command)));
-    }
-
-    private void redis() throws IOException {
-        Path directory = Files.createDirectories(home().resolve("redis"));
-        Path file = Files.writeString(directory.resolve("redis.conf"), """
-            bind 127.0.0.1 %1$s
-            port %2$d
-            dir %3$s
-            protected-mode no
-            appendonly yes
-            save ""
-            min-replicas-to-write 1
-            min-replicas-max-lag %5$d
-            %4$s
-            """.formatted(
-                        address(),
-                        REDIS,
-                        directory,
-                        number == 1 ? "" : "replicaof " + NodesInNamespaces.address(1) + " " + REDIS,
-                        MAX_LAG.toSeconds()));
-        program("redis", "redis-server", file.toString());
-        directory = Files.createDirectories(home().resolve("sentinel"));
-        file = Files.writeString(directory.resolve("sentinel.conf"), """
-            bind 127.0.0.1 %1$s
-            port %2$d
-            dir %3$s
-            protected-mode no
-            sentinel monitor redis-main %4$s %5$d 2
-            sentinel down-after-milliseconds redis-main %6$d
-            sentinel failover-timeout redis-main 10000
-            """.formatted(
-                        address(), SENTINEL, directory, NodesInNamespaces.address(1), REDIS, DOWN_AFTER.toMillis()));
-        program("sentinel", "redis-server", file.toString(), "--sentinel");
-    }
-
-    private void nginx(String what, int port) throws IOException {
-        Path directory = Files.createDirectories(home().resolve(what));
-        Files.writeString(directory.resolve("nginx.conf"), NginxConfiguration.of("""
-            listen %d;
-            location / { return 200 "served by %s\\n"; }
-            location /_healthz { return 200 "ok\\n"; }
-            """.formatted(port, name())));
-        program(
-                what,
-                "nginx",
-                "-p",
-                directory.toString(),
-                "-c",
-                directory.resolve("nginx.conf").toString(),
-                "-e",
-                "error.log");
-    }
-
-    private Path traefikFile() throws IOException {
-        Path directory = Files.createDirectories(home().resolve("traefik"));
-        // A default certificate, as bootstrap.sh makes. Without one, Traefik generates an RSA key before it applies
-        // each change.
-        new Openssl(directory).request("default", "crt", "-x509", "-days", "30", "-subj", "/CN=traefik");
-        Files.writeString(provided().resolve("certificates.yaml"), """
-            tls: {stores: {default: {defaultCertificate: {certFile: "%1$s/default.crt", keyFile: "%1$s/default.key"}}}}
-            """.formatted(directory));
-        return Files.writeString(
-                directory.resolve("traefik.yaml"), """
-                    entryPoints:
-                      web: {address: ":80"}
-                      websecure:
-                        address: ":443"
-                        http: {tls: {certResolver: pebble, domains: [{main: bolabaden.org, sans: ["*.bolabaden.org"]}]}}
-                    certificatesResolvers:
-                      pebble:
-                        acme:
-                          email: ops@bolabaden.org
-                          caServer: "https://%1$s:14000/dir"
-                          storage: "%2$s/acme.json"
-                          certificatesDuration: 1
-                          keyType: EC256
-                          dnsChallenge: {provider: rfc2136, resolvers: ["%1$s:53"], propagation: {disableChecks: true}}
-                    global: {checkNewVersion: false, sendAnonymousUsage: false}
-                    log: {level: INFO}
-                    providers: {file: {directory: "%3$s", watch: true}}
-                    """.formatted(PublicDns.ADDRESS, directory, provided()));
-    }
-
-    /** Whether Traefik has a certificate by now. */
-    boolean hasCertificate() {
-        try {
-            return Files.readString(home().resolve("traefik").resolve("acme.json"))
-                    .contains("\"certificate\"");
-        } catch (IOException notYet) {
-            return false;
-        }
-    }
-
-    /** This node's watcher.yaml. */
-    String watcher(PublicDns dns) {
-        return nodes.watcher(number, "", """
-            traefik: {passive_checks: true}
-            # Each test is another death of the same backends within minutes, which would count as flapping.
-            health_checks: {flap: off}
-            haproxy: {socket: %1$s, master_socket: %2$s}
-            templates:
-              - {input: "builtin:haproxy-tcp", output: %3$s}
-              - {input: "builtin:traefik-http", output: %4$s}
-            dns:
-              provider: rfc2136
-              server: "%5$s:53"
-              zone: bolabaden.org
-              key_file: %6$s
-              names: ["*.bolabaden.org", bolabaden.org]
-              address: %7$s
-              interval: 5s
-              withdraw_on: {unhealthy_edge: {check: "http://127.0.0.1/", host: bolabaden.org, after: 5s}}
-            """.formatted(
-                                socket(), masterSocket(), tcp(), http(), PublicDns.ADDRESS, dns.key(), address()))
-                .replace(
-                        home().resolve("state").toString(),
-                        disk().resolve("state").toString());
-    }
-
-    @Override
-    public long traefikSince() {
-        return program("traefik").since();
+    /** From its next start on, the sidecar's wall clock is off by what {@link #clock} says. */
+    void fakeClock() throws IOException {
+        Files.writeString(clock(), "+0\n");
+        installed.override("outrider", """
+                environment:
+                  LD_PRELOAD: %s
+                  FAKETIME_TIMESTAMP_FILE: %s
+                  FAKETIME_CACHE_DURATION: 1
+                  # Timers use the monotonic clock, which a jump of the wall clock must not move.
+                  FAKETIME_DONT_FAKE_MONOTONIC: 1
+                  # With libfaketime's monotonic fix, timed waits return at once and the sidecar spins.
+                  FAKETIME_FORCE_MONOTONIC_FIX: 0
+                """.formatted(FAKETIME, CLOCK));
     }
 
     /** The file from which libfaketime reads the offset of the sidecar's clock. */
     Path clock() {
-        return home().resolve("clock");
+        return installed.path(CLOCK);
+    }
+
+    /** The directories of the sidecar's state and of the proxies' files. */
+    List<Path> disks() {
+        return List.of(
+                installed.pathOf("outrider", "/var/lib/outrider"),
+                host.dynamic(),
+                host.haproxy().rendered().getParent());
+    }
+
+    /** Moves each of {@link #disks} to a small tmpfs, which a test can safely fill. */
+    void mountDisks() {
+        // The shell's working directory stays the one below the mount, so cp copies its files, owner and mode.
+        disks().forEach(disk -> shell("cd \"$1\" && mount -t tmpfs -o size=2m outrider-acceptance \"$1\" && cp -a . \"$1\"", disk));
+    }
+
+    /** Unmounts the disks, which discards their files. */
+    void releaseDisks() {
+        disks().forEach(disk -> shell("! mountpoint -q \"$1\" || umount -l \"$1\"", disk));
+    }
+
+    private void shell(String script, Path... arguments) {
+        String[] words = Stream.concat(Stream.of("-c", script, "sh"), Stream.of(arguments).map(Path::toString))
+                .toArray(String[]::new);
+        Pki.Programs.Ended ended = Pki.Programs.run(home(), "sh", words);
+        assertThat(ended.exit()).as(ended.text()).isZero();
+    }
+
+    String name() {
+        return host.name();
+    }
+
+    @Override
+    public String address() {
+        return host.privateAddress();
+    }
+
+    Path home() {
+        return host.directory();
+    }
+
+    InstalledNode installed() {
+        return installed;
+    }
+
+    NodeOutrider sidecar() {
+        return host.outrider();
+    }
+
+    /** Starts the sidecar, and waits until its API answers. */
+    void startSidecar() {
+        sidecar().start();
+        await().atMost(TestCluster.PATIENCE).until(() -> sidecar().get("/health/live").status() == 200);
+    }
+
+    /** The backend of that name as the sidecar reports it; missing if it reports none. */
+    JsonNode backend(String name) {
+        return sidecar()
+                .json("/api/v1/backends")
+                .valueStream()
+                .filter(backend -> backend.path("backend").asText().equals(name))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    List<JsonNode> events() {
+        return sidecar()
+                .log()
+                .lines()
+                .filter(line -> line.startsWith("{") && line.endsWith("}"))
+                .map(line -> new Sidecar.Answer(200, "", line).json())
+                .toList();
+    }
+
+    /** The file that the sidecar renders for Traefik. */
+    Path http() {
+        return sidecar().rendered();
+    }
+
+    Path socket() {
+        return host.haproxy().socket();
+    }
+
+    /** {@code site}, {@code dozzle}, or a service of compose.yaml. */
+    Daemon program(String what) {
+        return applications.containsKey(what) ? applications.get(what) : installed.program(what);
+    }
+
+    /** An nginx with its files in the node's directory of that name. */
+    Daemon nginx(String what, String server) {
+        Path file = host.write(what + "/nginx.conf", NginxConfiguration.of(server));
+        return host.application(what, "nginx", "-p", file.getParent() + "/", "-c", file.toString(), "-e", "error.log");
+    }
+
+    private void nginx(String what, int port) {
+        applications.put(what, nginx(what, """
+                listen %d;
+                location / { return 200 "served by %s\\n"; }
+                location /_healthz { return 200 "ok\\n"; }
+                """.formatted(port, name())));
+    }
+
+    Duration maxReplicaLag() {
+        return setting("redis", "min-replicas-max-lag", ChronoUnit.SECONDS);
+    }
+
+    Duration sentinelDownAfter() {
+        return setting("sentinel", "down-after-milliseconds redis-main", ChronoUnit.MILLIS);
+    }
+
+    private Duration setting(String service, String key, ChronoUnit unit) {
+        String text = Deployment.text(installed.pathOf(service, "/data/" + service + ".conf"));
+        String value = Pattern.compile(key + " (\\d+)").matcher(text).results().findFirst().orElseThrow().group(1);
+        return Duration.of(Long.parseLong(value), unit);
+    }
+
+    @Override
+    public long traefikSince() {
+        return host.traefik().startedAt().toEpochMilli();
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.bolabaden.outrider.blackbox.Namespaces;
+import org.bolabaden.outrider.deployment.Deployment;
 
 /** The public zones on a real BIND, where the nodes keep their own records and answer ACME challenges. */
 public final class PublicDns {
@@ -15,7 +16,7 @@ public final class PublicDns {
     private static final String KEY = "outrider";
 
     private final Path key;
-    private final Program named;
+    private final Path log;
 
     /**
      * Starts BIND at {@link #ADDRESS}.
@@ -24,6 +25,7 @@ public final class PublicDns {
      */
     public PublicDns(Namespaces network, String host, Path parent, Map<String, String> zones) throws IOException {
         Path directory = Files.createDirectories(parent.resolve("named"));
+        log = directory.resolve("log");
         key = Files.writeString(directory.resolve("outrider.key"), generated());
         for (Map.Entry<String, String> zone : zones.entrySet()) {
             Files.writeString(
@@ -56,10 +58,10 @@ public final class PublicDns {
                                         "zone \"%1$s\" { type primary; file \"%1$s.zone\"; allow-update { key \"%2$s\"; }; };"
                                                 .formatted(zone, KEY))
                                 .collect(Collectors.joining("\n"))));
-        named = new Program(
+        new Program(
                         network,
                         host,
-                        directory.resolve("log"),
+log,
                         List.of("named", "-g", "-n", "1", "-c", file.toString()))
                 .start();
     }
@@ -74,17 +76,9 @@ public final class PublicDns {
         return key;
     }
 
-    /** Returns the environment variables that let Traefik's ACME client write to the zone. */
-    List<String> acmeEnvironment() {
-        return List.of(
-                "RFC2136_NAMESERVER=" + ADDRESS + ":53",
-                "RFC2136_TSIG_FILE=" + key,
-                "RFC2136_TTL=1",
-                "RFC2136_POLLING_INTERVAL=1",
-                "RFC2136_SEQUENCE_INTERVAL=1");
+    /** Whether an update has ever added that A record. */
+    boolean hasAdded(String name, String address) {
+        return Deployment.text(log).contains("adding an RR at '" + name + "' A " + address);
     }
 
-    boolean isRunning() {
-        return named.isRunning();
-    }
 }

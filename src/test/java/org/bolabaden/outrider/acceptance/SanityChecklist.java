@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.bolabaden.outrider.fleet.Daemon;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -48,7 +49,7 @@ class SanityChecklist {
 
     @Test
     void aKilledContainerIsTakenOutAndTrafficShifts() throws Exception {
-        Program container = stage.node(1).program("site");
+        Daemon container = stage.node(1).program("site");
 
         Outcome outcome = new Scenario(stage, "a container is killed")
                 .happens(container::kill)
@@ -63,14 +64,14 @@ class SanityChecklist {
 
     @Test
     void stoppingTheRegistrySyncIsNoOutage() throws Exception {
-        Program container = stage.node(2).program("site");
+        Daemon container = stage.node(2).program("site");
         Node restarted = stage.node(3);
 
         new Scenario(stage, "the registry stops syncing; a sidecar is restarted and a container killed meanwhile")
                 .happens(() -> {
                     stage.sync(false);
                     restarted.sidecar().stop();
-                    restarted.sidecar().start();
+                    restarted.startSidecar();
                     container.kill();
                 })
                 .settlesWhen(() -> stage.nodes().stream()
@@ -88,7 +89,10 @@ class SanityChecklist {
         Map<Node, String> before = new HashMap<>();
 
         new Scenario(stage, "TLS renewed by DNS-01 on all nodes")
-                .happens(() -> stage.nodes().forEach(node -> before.put(node, stage.certificate(node))))
+                .happens(() -> {
+                    stage.nodes().forEach(node -> before.put(node, stage.certificate(node)));
+                    stage.run(stage.node(1), "certificates", "--renew");
+                })
                 .settlesWhen(() -> stage.nodes().stream().allMatch(node -> isRenewed(node, before.get(node))))
                 .mended(() -> {})
                 .neverFailed(TestCluster.SITE, TestCluster.DOZZLE);

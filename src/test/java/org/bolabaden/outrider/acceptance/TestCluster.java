@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,13 +18,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.core.ConditionTimeoutException;
 import org.bolabaden.outrider.blackbox.Namespaces;
-import org.bolabaden.outrider.blackbox.NodesInNamespaces;
+import org.bolabaden.outrider.blackbox.Pki;
 import org.bolabaden.outrider.distribution.GitRepository;
+import org.bolabaden.outrider.fleet.Fleet;
+import org.bolabaden.outrider.fleet.FleetNode;
+import org.bolabaden.outrider.fleet.InstalledNode;
+import org.bolabaden.outrider.fleet.Installer;
 
 /**
- * Three nodes, the public DNS and the certificate authority on the internet, and the visitors. The site is on node1 and node2,
+ * Three nodes that the installer has made, the public DNS and the certificate authority on the internet, and the visitors. The site is on node1 and node2,
  * Dozzle on node3, the Redis that begins as the primary on node1. Each test leaves it as it found it.
  */
 final class TestCluster implements Cluster, AutoCloseable {
@@ -31,8 +35,8 @@ final class TestCluster implements Cluster, AutoCloseable {
     static final String DOZZLE = "dozzle.bolabaden.org";
     static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final int NODES = 3;
-    // Shorter than Traefik's shortest renewal period, so each Traefik renews its certificate every minute.
-    private static final Duration VALIDITY = Duration.ofSeconds(1199);
+    private static final Duration VALIDITY = Duration.ofDays(90);
+    private static final String REPOSITORY = "git://" + PublicDns.ADDRESS + "/registry.git";
     private static final List<String> PROGRAMS = List.of(
             "haproxy",
             "redis-server",
@@ -51,7 +55,8 @@ final class TestCluster implements Cluster, AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(50);
 
     private final Path directory;
-    private final NodesInNamespaces inNamespaces;
+    private final Fleet fleet;
+    private final Installer installer = new Installer().with("--domain=" + SITE, "--profiles=edge redis", "--set=REGISTRY=own");
     private final PublicDns dns;
     private final Authority authority;
     private final List<Node> nodes = new ArrayList<>();
@@ -59,19 +64,21 @@ final class TestCluster implements Cluster, AutoCloseable {
     private final Report report = new Report("acceptance");
     private final RequestLog ledger = new RequestLog(this);
     private final GitRepository registry;
+    private final String seededRegistry;
 
     TestCluster() throws IOException {
         requirePrograms();
         directory = Files.createTempDirectory("stage");
-        registry = new GitRepository(directory).write("services.yaml", registry(3));
-        registry.push();
-        inNamespaces = new NodesInNamespaces(directory, NODES);
+        registry = new GitRepository(directory);
+        fleet = new Fleet(directory, List.of("node1", "node2", "node3"));
         try {
             network().host("internet", 53).host("user", 99);
-            dns = new PublicDns(network(), "internet", directory, Map.of("bolabaden.org", ""));
+            dns = new PublicDns(network(), "internet", directory, Map.of(SITE, ""));
             authority = new Authority(network(), "internet", directory, VALIDITY);
+            fleet.install(installer.ordering(authority.roots()));
+            seededRegistry = Files.readString(fleet.node(1).installed().path(InstalledNode.ETC + "/services.yaml"));
             start();
-            traffic = new Traffic(network(), "user", directory, authority.root(), Visits.OF_THE_SITES);
+            traffic = new Traffic(network(), "user", directory, authority.root(), Visits.ofTheSites(installer.redisPassword()));
             awaitWell();
         } catch (IOException | RuntimeException | AssertionError failed) {
             release();
@@ -91,81 +98,44 @@ final class TestCluster implements Cluster, AutoCloseable {
     }
 
     private void release() {
-        inNamespaces.close();
-        nodes.forEach(Node::releaseDisk);
+        fleet.close();
+        nodes.forEach(Node::releaseDisks);
     }
 
     private void start() throws IOException {
-        for (int number = 1; number <= NODES; number++) {
-            nodes.add(new Node(inNamespaces, number, dns, authority));
+        distribute(registry(3));
+        network().start("internet", directory.resolve("git.log"), "git", "daemon", "--export-all", "--base-path=" + directory);
+        for (FleetNode host : fleet.nodes()) {
+            Node node = new Node(host);
+            nodes.add(node);
+            node.configure(REPOSITORY, dns);
+            node.mountDisks();
+            node.program(nodes.size() == NODES ? "dozzle" : "site").start();
         }
-        nodes.forEach(this::startData);
-        nodes.forEach(node -> node.sidecar()
-                .write("watcher.yaml", node.watcher(dns))
-                .write("distribution.yaml", "method: git\nrepo: " + registry.url() + "\ninterval: 1s\ntimeout: 10s\n")
-                .launch());
-        nodes.forEach(node -> {
-            node.sidecar().awaitAnswer();
-            await().atMost(PATIENCE).until(() -> Files.exists(node.tcp()) && Files.exists(node.http()));
-            node.program("haproxy").start();
-            // Start one Traefik at a time: its ACME client deletes another client's challenge record of the same name.
-            node.program("traefik").start();
-            try {
-                await().atMost(PATIENCE.dividedBy(2)).until(node::hasCertificate);
-            } catch (ConditionTimeoutException refused) {
-                // Traefik does not order again by itself when a challenge has failed.
-                node.program("traefik").kill();
-                node.program("traefik").start();
-                await().atMost(PATIENCE).until(node::hasCertificate);
-            }
-        });
+        node(2).fakeClock();
+        fleet.start();
+        // The visitors take the nodes' addresses from DNS, and a node enters DNS when it has a certificate.
+        await("all nodes in DNS; see " + directory).atMost(PATIENCE).until(() -> nodes.stream().allMatch(node -> dns.hasAdded(SITE, node.address())));
     }
 
-    private void startData(Node node) {
-        node.program("redis").start();
-        node.program("sentinel").start();
-        if (node.name().equals("node3")) {
-            node.program("dozzle").start();
-        } else {
-            node.program("site").start();
-        }
-    }
-
-    /** The registry, with Dozzle on these nodes. */
+    /** The registry that the installer has begun, with the site, and with Dozzle on these nodes. Both also serve plain HTTP. */
     String registry(int... dozzle) {
-        return """
-            version: 1
-            nodes: {%1$s}
+        return seededRegistry + """
             http:
               bolabaden.org:
                 aliases: [www.bolabaden.org]
+                https: {required: false}
                 check: {path: /_healthz, expect: {status: 200, body: ok}}
                 backends:
                   - {host: node1, port: 8080}
                   - {host: node2, port: 8080}
               dozzle.bolabaden.org:
+                https: {required: false}
                 backends:
-            %2$s
-            tcp:
-              redis-main:
-                port: %3$d
-                sentinel: {master: redis-main, sentinels: [%4$s], isolation: 10s}
-                backends:
-            %5$s
-            """.formatted(
-                        each("%1$s: {address: %2$s}", ", "),
-                        IntStream.of(dozzle)
+            %s
+            """.formatted(IntStream.of(dozzle)
                                 .mapToObj(number -> "      - {host: node" + number + ", port: " + Node.DOZZLE + "}")
-                                .collect(Collectors.joining("\n")),
-                        Node.REDIS_FRONT,
-                        each("\"%1$s:" + Node.SENTINEL + "\"", ", "),
-                        each("      - {host: %1$s, port: " + Node.REDIS + "}", "\n"));
-    }
-
-    private static String each(String form, String between) {
-        return IntStream.rangeClosed(1, NODES)
-                .mapToObj(number -> form.formatted(NodesInNamespaces.name(number), NodesInNamespaces.address(number)))
-                .collect(Collectors.joining(between));
+                                .collect(Collectors.joining("\n")));
     }
 
     /** Pushes this registry, for every node to pull. */
@@ -181,7 +151,7 @@ final class TestCluster implements Cluster, AutoCloseable {
     }
 
     Namespaces network() {
-        return inNamespaces.network();
+        return fleet.network();
     }
 
     Path directory() {
@@ -225,7 +195,8 @@ final class TestCluster implements Cluster, AutoCloseable {
 
     /** Runs a command of the sidecar on that node; it has to succeed. */
     void run(Node node, String... arguments) {
-        inNamespaces.run(nodes.indexOf(node) + 1, arguments);
+        Pki.Programs.Ended ended = node.sidecar().run(arguments);
+        assertThat(ended.exit()).as(ended.text()).isZero();
     }
 
     @Override
@@ -257,16 +228,12 @@ final class TestCluster implements Cluster, AutoCloseable {
                 return what + " does not run";
             }
         }
-        try {
-            JsonNode status = node.sidecar().get("/api/v1/status").json();
-            if (!status.path("status").asText().equals("ok")
-                    || status.path("peers").path("healthy").asInt() != NODES - 1
-                    || status.path("backends").path("healthy").asInt()
-                            != status.path("backends").path("total").asInt(-1)) {
-                return status.toString();
-            }
-        } catch (AssertionError noAnswer) {
-            return "" + noAnswer.getMessage();
+        JsonNode status = node.sidecar().json("/api/v1/status");
+        if (!status.path("status").asText().equals("ok")
+                || status.path("peers").path("healthy").asInt() != NODES - 1
+                || status.path("backends").path("healthy").asInt()
+                        != status.path("backends").path("total").asInt(-1)) {
+            return "its status is " + status;
         }
         String written = output(node.name(), List.of("cat", node.http().toString()));
         if (!Stream.of(node(1).address() + ":8080", node(2).address() + ":8080", ":9999")
@@ -306,6 +273,9 @@ final class TestCluster implements Cluster, AutoCloseable {
     /** Runs redis-cli on the visitors' host against a Redis or a Sentinel, and returns its output. */
     String redis(String address, int port, String... words) {
         List<String> command = new ArrayList<>(List.of("redis-cli", "-h", address, "-p", "" + port));
+        if (port == Node.REDIS) {
+            command.addAll(0, List.of("env", "REDISCLI_AUTH=" + installer.redisPassword()));
+        }
         command.addAll(List.of(words));
         return output("user", command);
     }
@@ -395,13 +365,16 @@ final class TestCluster implements Cluster, AutoCloseable {
         }
     }
 
-    /** Fills the disk that holds the sidecar's state and the proxies' files. */
+    /** Fills the disks that hold the sidecar's state and the proxies' files. */
     void fill(Node node) {
-        output(node.name(), List.of("dd", "if=/dev/zero", "of=" + node.disk().resolve("ballast"), "bs=4096"));
+        for (Path disk : node.disks()) {
+            assertThat(output(node.name(), List.of("env", "LC_ALL=C", "dd", "if=/dev/zero", "of=" + disk.resolve("ballast"), "bs=4096")))
+                    .contains("No space left");
+        }
     }
 
     void free(Node node) {
-        output(node.name(), List.of("rm", node.disk().resolve("ballast").toString()));
+        node.disks().forEach(disk -> output(node.name(), List.of("rm", disk.resolve("ballast").toString())));
     }
 
     /** Sets how far the clock of the node's sidecar is off, in seconds. */
@@ -412,7 +385,7 @@ final class TestCluster implements Cluster, AutoCloseable {
     /** When the node's sidecar checked that backend last, by its own clock. */
     Instant checkedAt(Node node, String backend) {
         return Instant.parse(
-                node.sidecar().backend(backend).path("last_check").path("at").asText());
+                node.backend(backend).path("last_check").path("at").asText());
     }
 
     /** Waits until the time of the backend's last check is less than {@code ahead} ahead of the test's clock. */
@@ -453,11 +426,7 @@ final class TestCluster implements Cluster, AutoCloseable {
 
     /** Returns the backend's status on that node, such as {@code up}; empty if the sidecar reports none. */
     String verdict(Node by, String backend) {
-        try {
-            return by.sidecar().backend(backend).path("status").asText();
-        } catch (AssertionError noAnswer) {
-            return "";
-        }
+        return by.backend(backend).path("status").asText();
     }
 
     @Override

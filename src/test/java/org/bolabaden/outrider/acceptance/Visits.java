@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record Visits(String domain, List<String> urls, Duration every, boolean keeping, int redis, String password) {
     /** HTTP and HTTPS requests for a site that runs on two nodes and a site that runs on one. */
-    static final Visits OF_THE_SITES = new Visits(
+    static Visits ofTheSites(String redisPassword) { return new Visits(
             "bolabaden.org",
             List.of(
                     "http://bolabaden.org",
@@ -26,7 +26,8 @@ public record Visits(String domain, List<String> urls, Duration every, boolean k
             Duration.ofMillis(20),
             false,
             Node.REDIS_FRONT,
-            "");
+            redisPassword);
+}
 
     /** Returns the command-line arguments that {@link #of} parses. */
     List<String> arguments() {

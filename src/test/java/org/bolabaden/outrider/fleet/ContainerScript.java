@@ -59,6 +59,7 @@ final class ContainerScript {
                 if [ -L $path ]; then cp -P $path "$root$path"; elif [ -d $path ]; then bind $path $path ro; fi
             done
             for path in /dev/null /dev/random /dev/urandom; do bind $path $path rw; done
+            memory /dev/shm mode=1777,size=64m
             ln -s /proc/self/fd "$root/dev/fd"
             echo 'hosts: files dns' >"$root/etc/nsswitch.conf"
             printf 'root:x:0:0::/root:/bin/sh\\noutrider:x:65532:65532::/var/lib/outrider:/bin/false\\n' >"$root/etc/passwd"

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ public abstract class Daemon {
     private final String name;
     private final Path log;
     private volatile Process process;
+    private volatile Instant startedAt = Instant.EPOCH;
     private List<String> wrapper = List.of();
 
     Daemon(FleetNode node, String name) {
@@ -51,6 +53,7 @@ public abstract class Daemon {
         if (isRunning()) {
             throw new IllegalStateException("runs already: " + log);
         }
+        startedAt = Instant.now();
         try {
             process = node.process(
                             Stream.concat(wrapper.stream(), prepare().stream()).toList())
@@ -91,6 +94,11 @@ public abstract class Daemon {
 
     public final boolean isRunning() {
         return process != null && process.isAlive();
+    }
+
+    /** When it was started last. */
+    public final Instant startedAt() {
+        return startedAt;
     }
 
     public final long pid() {

@@ -53,6 +53,11 @@ public final class Fleet implements AutoCloseable {
 
     /** That many nodes, with a certificate for {@code *.example.org}. No Traefik, HAProxy or Outrider runs yet. */
     public Fleet(Path directory, int count) throws IOException {
+        this(directory, NAMES.subList(0, count));
+    }
+
+    /** The same with other names. A name also names a network interface, so it has at most 15 characters. */
+    public Fleet(Path directory, List<String> names) throws IOException {
         requireRoot();
         this.directory = directory;
         pki = new Pki(directory.resolve("authority"));
@@ -64,7 +69,7 @@ public final class Fleet implements AutoCloseable {
         network.ip(VISITORS, "addr add " + Source.STRANGER.address() + "/24 dev eth0");
         network.ip(VISITORS, "addr add " + Source.CDN.address() + "/24 dev eth0");
         visitorSockets = new NamespaceSockets(network.file(VISITORS));
-        for (String name : NAMES.subList(0, count)) {
+        for (String name : names) {
             hosts.add(new FleetNode(this, name, 11 + hosts.size()));
         }
         nodes = List.copyOf(hosts);
@@ -247,7 +252,9 @@ public final class Fleet implements AutoCloseable {
 
     @Override
     public void close() {
-        Runtime.getRuntime().removeShutdownHook(closeAtExit);
+        if (!Runtime.getRuntime().removeShutdownHook(closeAtExit)) {
+            return;
+        }
         visitors.values().forEach(Visitor::close);
         visitorSockets.close();
         stopAll();

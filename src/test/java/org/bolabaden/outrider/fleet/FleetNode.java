@@ -25,6 +25,7 @@ public final class FleetNode {
     private final NamespaceSockets sockets;
     private final EchoApplication applications;
     private final List<WebServer> servers = new CopyOnWriteArrayList<>();
+    private final List<Daemon> programs = new CopyOnWriteArrayList<>();
     private final NodeTraefik traefik;
     private final NodeHaproxy haproxy;
     private final NodeOutrider outrider;
@@ -155,6 +156,18 @@ public final class FleetNode {
         }
     }
 
+    /** A further program on this node, which the test starts. It is killed when the fleet is closed. */
+    public Daemon application(String application, String... command) {
+        Daemon program = new Daemon(this, application) {
+            @Override
+            List<String> prepare() {
+                return List.of(command);
+            }
+        };
+        programs.add(program);
+        return program;
+    }
+
     /** A client on the node itself, such as a tunnel at 127.0.0.1; the test closes it. */
     public Visitor visitor(String source) {
         return new Visitor(sockets, source);
@@ -196,6 +209,7 @@ public final class FleetNode {
 
     void close() {
         List.of(outrider, haproxy, traefik).forEach(Daemon::kill);
+        programs.forEach(Daemon::kill);
         installed.ifPresent(InstalledNode::close);
         servers.forEach(WebServer::close);
         sockets.close();

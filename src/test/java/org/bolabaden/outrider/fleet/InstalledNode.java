@@ -141,7 +141,7 @@ public final class InstalledNode {
 
     /** In bytes, or 0 for none. */
     long memoryLimit(String service) {
-        return service(service).path("mem_limit").asLong();
+        return compose.path("services").path(service).path("mem_limit").asLong();
     }
 
     /** An older Traefik gets a copy of traefik.yml mounted over the file, which stays as the installer wrote it. */
