@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -73,8 +74,12 @@ final class Node implements Door {
     /** From its next start on, the sidecar's wall clock is off by what {@link #clock} says. */
     void fakeClock() throws IOException {
         Files.writeString(clock(), "+0\n");
+        // The HAProxy that checks the sidecar's files hangs with libfaketime.
+        Path wrapper = host.write("etc/bolabaden/bin/haproxy", "#!/bin/sh\nunset LD_PRELOAD\nexec /opt/bin/haproxy \"$@\"\n");
+        Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
         installed.override("outrider", """
                 environment:
+                  PATH: /etc/bolabaden/bin:/usr/bin:/bin
                   LD_PRELOAD: %s
                   FAKETIME_TIMESTAMP_FILE: %s
                   FAKETIME_CACHE_DURATION: 1

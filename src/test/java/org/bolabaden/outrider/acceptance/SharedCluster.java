@@ -26,7 +26,7 @@ final class SharedCluster implements ParameterResolver {
     private static Built built() {
         try {
             return new Built(Optional.of(new TestCluster()), Optional.empty());
-        } catch (IOException | AssertionError failed) {
+        } catch (IOException | RuntimeException | AssertionError failed) {
             return new Built(Optional.empty(), Optional.of(failed));
         }
     }

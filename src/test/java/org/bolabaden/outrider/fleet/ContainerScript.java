@@ -228,7 +228,7 @@ final class ContainerScript {
                 + Stream.of(arguments).map(ContainerScript::quoted).collect(Collectors.joining(" "));
     }
 
-    private static String quoted(String word) {
+    static String quoted(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three nodes do what a how-to page says, and each command prints what the page shows. Traefik, HAProxy, Redis and Outrider are
+ * Three installed nodes do what a how-to page says, and each command prints what the page shows. Traefik, HAProxy, Redis and Outrider are
  * real; Docker and the applications are stand-ins.
  *
  * <p>By default the README alone is followed. {@code -Doutrider.pages=all} follows all pages, in some minutes, and
@@ -47,10 +47,8 @@ class HowToPagesIT {
     void eachCommandPrintsWhatThePageShows(Path page, @TempDir Path directory) throws IOException {
         List<ManualPage.Example> examples = ManualPage.read(page).examples();
         assertThat(examples).flatMap(example -> TypedCommand.of(example.text())).isNotEmpty();
-        try (ManualReader reader = new ManualReader(directory)) {
-            if (page.endsWith("redis.md")) {
-                BundleRedis.start(reader);
-            }
+        String profiles = page.endsWith("redis.md") ? "edge redis" : "edge";
+        try (ManualReader reader = new ManualReader(directory, "--profiles=" + profiles)) {
             reader.fleet().start();
             reader.hosts()
                     .forEach(host -> await().atMost(Daemon.PATIENCE)

@@ -15,16 +15,16 @@ final class ManualContainers implements AutoCloseable {
     private static final int PORT = 9080;
 
     private final NamespaceSockets sockets;
-    private final DockerForTraefik docker = new DockerForTraefik();
+    private final StandInDocker docker;
     private final StandInImages images = new StandInImages(this::wake);
-    private final Map<String, Container> containers = new HashMap<>();
+    private final Map<String, Service> containers = new HashMap<>();
 
-    private record Container(
+    private record Service(
             String address, JsonNode definition, Map<String, String> labels, List<WebServer> servers) {}
 
     ManualContainers(Fleet fleet, FleetNode node) throws IOException {
         sockets = new NamespaceSockets(fleet.network().file(node.name()));
-        node.serve(DockerForTraefik.PORT, docker);
+        docker = node.docker();
     }
 
     /** As {@code docker compose up -d}. */
@@ -44,26 +44,26 @@ final class ManualContainers implements AutoCloseable {
                 address = containers.get(name).address();
                 closeServers(containers.get(name));
             }
-            containers.put(name, new Container(address, service.getValue(), labels, new ArrayList<>()));
+            containers.put(name, new Service(address, service.getValue(), labels, new ArrayList<>()));
             start(name);
         }
     }
 
     synchronized void start(String name) {
-        Container container = containers.get(name);
+        Service container = containers.get(name);
         WebServer.Handler image = images.of(container.definition());
         listen(container, container.address(), PORT, image);
         for (JsonNode published : container.definition().path("ports")) {
             String[] parts = published.asText().split(":");
             listen(container, parts[0], Integer.parseInt(parts[1]), image);
         }
-        docker.put(name, container.address(), container.labels(), true);
+        docker.run(new Container(name, container.address(), container.labels()));
     }
 
     synchronized void stop(String name) {
-        Container container = containers.get(name);
+        Service container = containers.get(name);
         closeServers(container);
-        docker.put(name, container.address(), container.labels(), false);
+        docker.stop(name);
     }
 
     /** Starts the container. Returns false if it ran already. */
@@ -75,7 +75,7 @@ final class ManualContainers implements AutoCloseable {
         return asleep;
     }
 
-    private void listen(Container container, String address, int port, WebServer.Handler image) {
+    private void listen(Service container, String address, int port, WebServer.Handler image) {
         try {
             container.servers().add(new WebServer(sockets, new InetSocketAddress(address, port), image));
         } catch (IOException failed) {
@@ -83,7 +83,7 @@ final class ManualContainers implements AutoCloseable {
         }
     }
 
-    private static void closeServers(Container container) {
+    private static void closeServers(Service container) {
         container.servers().forEach(WebServer::close);
         container.servers().clear();
     }

@@ -1,14 +1,14 @@
 package org.bolabaden.outrider.fleet;
 
-import static org.bolabaden.outrider.fleet.ManualHost.ETC;
+import static org.bolabaden.outrider.fleet.InstalledNode.ETC;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.bolabaden.outrider.blackbox.Artefact;
 
 /**
  * Does on three nodes what a page says. A file counts if its first line says where it goes, as in {@code # /srv/wiki/compose.yaml on
@@ -17,23 +17,18 @@ import org.bolabaden.outrider.blackbox.Artefact;
 final class ManualReader implements AutoCloseable {
     private static final Pattern PLACE = Pattern.compile("# (?:Add to )?(/\\S+) on (every node|any node|node\\d.*)\\n");
     private static final Pattern DOCKER = Pattern.compile("sudo docker (stop|start|restart) (\\w+-(\\w+)-1)");
-    private static final String SHELL = """
-            set -o pipefail
-            mkdir -p bin && ln -sf /bin/true bin/docker
-            export PATH=$PWD/bin:$PATH DOCKER_HOST=unix://$PWD/no-docker.sock
-            sudo() { "$@"; }
-            scp() { cp "$@"; }
-            outrider() { OUTRIDER_CONFIG=%s %s "$@"; }
-            curl() { command curl --noproxy '*' -m 10 --cacert %s "$@" --resolve '*:443:198.51.100.13'; }
-            """;
 
     private final Fleet fleet;
+    private final PluginCatalogue catalogue;
     private final List<ManualHost> hosts = new ArrayList<>();
 
-    ManualReader(Path directory) throws IOException {
-        fleet = new Fleet(directory, 3);
-        for (int number = 1; number <= 3; number++) {
-            hosts.add(new ManualHost(fleet, number));
+    /** @param options for bootstrap.sh on every node */
+    ManualReader(Path directory, String... options) throws IOException {
+        fleet = new Fleet(directory, List.of("node1", "node2", "node3"));
+        catalogue = new PluginCatalogue(fleet);
+        fleet.install(new Installer().naming(node -> node.name() + ".example.org", ManualHost::address).with(options));
+        for (FleetNode node : fleet.nodes()) {
+            hosts.add(new ManualHost(fleet, node));
         }
     }
 
@@ -46,7 +41,7 @@ final class ManualReader implements AutoCloseable {
     }
 
     /** Saves the file where its first line says. The containers of a Compose file start at once. */
-    void save(String text) {
+    void save(String text) throws IOException {
         Matcher place = PLACE.matcher(text);
         if (!place.lookingAt()) {
             return;
@@ -54,19 +49,25 @@ final class ManualReader implements AutoCloseable {
         Path file = Path.of(place.group(1));
         for (ManualHost host : named(place.group(2))) {
             switch (file.getFileName().toString()) {
-                case "compose.yaml" -> host.containers().up(file.getName(1).toString(), ManualHost.yaml(text));
-                case "services.yaml" -> host.addToRegistry(text);
-                case "watcher.yaml" -> host.addToWatcher(text);
-                case "traefik.yml" -> host.addToTraefik(text);
-                default -> host.node().write(host.withOwnPaths(file.toString()), text.substring(place.end()));
+                case "compose.yaml" -> host.containers().up(file.getName(1).toString(), YamlFile.parse(text));
+                case "services.yaml" -> host.node().installed().registry().add(text);
+                case "watcher.yaml" -> host.node().installed().watcher().add(text);
+                case "traefik.yml" -> { publishPlugins(text); host.addToTraefik(text); }
+                default -> host.node().write(file.toString().substring(1), text.substring(place.end()));
             }
+        }
+    }
+
+    private void publishPlugins(String staticConfiguration) throws IOException {
+        for (JsonNode plugin : YamlFile.parse(staticConfiguration).at("/experimental/plugins")) {
+            catalogue.publish(plugin.path("moduleName").asText(), plugin.path("version").asText(), StandInImages.SABLIER_PLUGIN);
         }
     }
 
     private List<ManualHost> named(String where) {
         return hosts.stream()
                 .filter(host -> where.equals("every node")
-                        || where.replace("any node", "node1").contains("node" + (hosts.indexOf(host) + 1)))
+                        || where.replace("any node", "node1").contains(host.node().name()))
                 .toList();
     }
 
@@ -82,20 +83,15 @@ final class ManualReader implements AutoCloseable {
         String typed = command;
         for (ManualHost other : hosts) {
             typed = typed.replace(
-                    "root@10.8.0." + (hosts.indexOf(other) + 1) + ":" + ETC,
+                    "root@" + ManualHost.address(other.node()) + ":" + ETC,
                     other.etc().toString());
         }
-        String shell = SHELL.formatted(
-                host.etc(), String.join(" ", Artefact.command()), fleet.pki().authority());
-        String script = "cd " + host.node().directory() + "\n" + shell + host.withOwnPaths(typed);
         String printed = Commands.on(
                         fleet,
                         machine.equals("laptop") ? Fleet.VISITORS : host.node().name(),
-                        List.of("bash", "-c", script))
+                        List.of("bash", "-c", host.script(typed)))
                 .text();
-        return printed.replace(host.etc().toString(), ETC)
-                .replace(host.node().dynamic().toString(), "/etc/traefik/dynamic")
-                .replace("\r", "");
+        return printed.replace("\r", "");
     }
 
     private static void docker(ManualHost host, String verb, String service) {

@@ -16,7 +16,6 @@ public final class NodeTraefik extends Daemon {
     private List<String> entryPoints =
             List.of("web: {address: ':80'}", "websecure: {address: ':443', " + TRUSTS_HEADERS + "}");
     private String settings = "api: {}";
-    private String moreProviders = "";
 
     NodeTraefik(FleetNode node) {
         super(node, "traefik");
@@ -58,12 +57,6 @@ public final class NodeTraefik extends Daemon {
         }
     }
 
-    /** A provider beside that of the files, as one line of YAML such as {@code docker: {}}. */
-    NodeTraefik provider(String yaml) {
-        moreProviders = ", " + yaml;
-        return this;
-    }
-
     @Override
     List<String> prepare() {
         if (node().isInstalled()) {
@@ -72,12 +65,12 @@ public final class NodeTraefik extends Daemon {
         Path file = node().write("traefik.yaml", """
                 global: {checkNewVersion: false, sendAnonymousUsage: false}
                 log: {level: WARN, noColor: true}
-                providers: {providersThrottleDuration: 200ms, file: {directory: %s, watch: true}%s}
+                providers: {providersThrottleDuration: 200ms, file: {directory: %s, watch: true}}
                 entryPoints:
                   %s
                 %s
                 """.formatted(
-                        node().dynamic(), moreProviders, String.join("\n  ", entryPoints), settings));
+                        node().dynamic(), String.join("\n  ", entryPoints), settings));
         return List.of(program(line).toString(), "--configFile=" + file);
     }
 }

@@ -9,6 +9,27 @@ import java.util.stream.Collectors;
 
 /** Imitates the images of the manual's Compose files, as far as the manual shows their answers. */
 final class StandInImages {
+    /** Acts as Sablier's plugin for Traefik: it has the container started, and shows a page meanwhile. */
+    static final String SABLIER_PLUGIN = """
+            package plugin
+
+            import ("context"; "net/http")
+
+            type Config struct { SablierURL string; Group string }
+
+            func CreateConfig() *Config { return &Config{} }
+
+            func New(_ context.Context, next http.Handler, config *Config, _ string) (http.Handler, error) {
+                return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+                    answer, err := http.Get(config.SablierURL + "/" + config.Group)
+                    if err != nil { w.WriteHeader(500); return }
+                    answer.Body.Close()
+                    if answer.StatusCode == 202 { w.Write([]byte("starting")); return }
+                    next.ServeHTTP(w, r)
+                }), nil
+            }
+            """;
+
     private static final Pattern WORD_START = Pattern.compile("(^|-)[a-z]");
 
     private final Predicate<String> wake;
@@ -40,33 +61,5 @@ final class StandInImages {
                         + ": " + header.getValue() + "\n")
                 .collect(Collectors.joining());
         return HttpMessage.answer(200, Map.of(), request.firstLine() + "\n" + headers);
-    }
-
-    /** Installs a plugin for Traefik that acts as Sablier's: it has the container started, and shows a page meanwhile. */
-    static String installSablierPlugin(FleetNode node) {
-        String source = "plugins-local/src/example.org/sablier/";
-        node.write(source + ".traefik.yml", """
-                {displayName: Sablier, type: middleware, import: example.org/sablier, summary: A stand-in, testData: {group: a}}
-                """);
-        node.write(source + "sablier.go", """
-                package sablier
-
-                import ("context"; "net/http")
-
-                type Config struct { SablierURL string; Group string }
-
-                func CreateConfig() *Config { return &Config{} }
-
-                func New(_ context.Context, next http.Handler, config *Config, _ string) (http.Handler, error) {
-                    return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-                        answer, err := http.Get(config.SablierURL + "/" + config.Group)
-                        if err != nil { w.WriteHeader(500); return }
-                        answer.Body.Close()
-                        if answer.StatusCode == 202 { w.Write([]byte("starting")); return }
-                        next.ServeHTTP(w, r)
-                    }), nil
-                }
-                """);
-        return "{localPlugins: {sablier: {moduleName: example.org/sablier}}}";
     }
 }
