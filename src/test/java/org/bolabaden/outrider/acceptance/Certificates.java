@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bolabaden.outrider.fleet.Daemon;
-import org.bolabaden.outrider.fleet.InstalledNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedCluster.class)
 class Certificates {
     private static final String VAULT = "vault.bolabaden.org";
-    private static final String AUTHORITY = InstalledNode.ETC + "/secrets/registry/vault-ca.pem";
+    private static final String AUTHORITY = Node.SEEN_BY_TRAEFIK + "/vault-ca.pem";
     private static final int PORT = 8443;
 
     private final TestCluster stage;
@@ -36,7 +35,7 @@ class Certificates {
         authority("ours");
         authority("somebody-elses");
         for (Node one : stage.nodes()) {
-            Files.copy(directory.resolve("ours.pem"), one.installed().path(AUTHORITY));
+            Files.copy(directory.resolve("ours.pem"), one.installed().pathOf("traefik", AUTHORITY));
         }
         vault = node.nginx("vault", """
             listen %d ssl;
@@ -112,9 +111,8 @@ class Certificates {
         await().atMost(TestCluster.PATIENCE)
                 .until(() -> stage.nodes().stream()
                         // It may have gone down before, for being away.
-                        .map(one -> one.sidecar()
-                                .json("/api/v1/services/" + VAULT)
-                                .at("/backends/0"))
+                        .map(one ->
+                                one.sidecar().json("/api/v1/services/" + VAULT).at("/backends/0"))
                         .allMatch(backend -> backend.path("status").asText().equals("down")
                                 && backend.at("/last_check/reason").asText().startsWith("tls:")));
         assertThat(stage.nodes()).noneMatch(one -> stage.get(one, "http", VAULT).startsWith("200 "));

@@ -62,7 +62,8 @@ final class LostWrites {
                     case REPLICAS_LEAVE -> untilRedisStops;
                     case REPLICAS_LAG -> lasted.plus(SENTINELS_HELLO);
                 };
-        Duration stale = before.inSync() ? Duration.ZERO : at.sentinelDownAfter().multipliedBy(STALEST_REPLICA);
+        Duration stale =
+                before.inSync() ? Duration.ZERO : at.sentinelDownAfter().multipliedBy(STALEST_REPLICA);
         return unreplicated.plus(stale).toMillis() / LoadGenerator.WRITE_EVERY_MILLIS + 1;
     }
 

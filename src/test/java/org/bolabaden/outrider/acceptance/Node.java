@@ -34,6 +34,9 @@ final class Node implements Door {
     static final int SITE = 8080;
     static final int DOZZLE = 9999;
 
+    /** Traefik opens a service's {@code tls.ca} itself, and this is the only directory that it shares with the sidecar. */
+    static final String SEEN_BY_TRAEFIK = "/etc/traefik/dynamic";
+
     // Debian's libfaketime; without it the loader says so and goes on, and the one test that needs it fails.
     private static final String FAKETIME = "/usr/$LIB/faketime/libfaketimeMT.so.1";
     private static final String CLOCK = InstalledNode.ETC + "/clock";
@@ -54,9 +57,13 @@ final class Node implements Door {
     void configure(String repository, PublicDns dns) {
         host.write("etc/resolv.conf", "nameserver " + PublicDns.ADDRESS + "\n");
         host.write(
-                "etc/bolabaden/distribution.yaml", "method: git\nrepo: " + repository + "\ninterval: 1s\ntimeout: 10s\n");
+                "etc/bolabaden/distribution.yaml",
+                "method: git\nrepo: " + repository + "\ninterval: 1s\ntimeout: 10s\n");
         shell("install -m 640 -g 65532 \"$1\" \"$2\"", dns.key(), installed.path(DNS_KEY));
-        installed.watcher().edit(text -> text + """
+        installed
+                .watcher()
+                .edit(text -> text.replace("read_files_in: [", "read_files_in: [" + SEEN_BY_TRAEFIK + ", ")
+                        + """
                 # Each test is another death of the same backends within minutes, which would count as flapping.
                 health_checks: {flap: off}
                 dns:
@@ -75,7 +82,8 @@ final class Node implements Door {
     void fakeClock() throws IOException {
         Files.writeString(clock(), "+0\n");
         // The HAProxy that checks the sidecar's files hangs with libfaketime.
-        Path wrapper = host.write("etc/bolabaden/bin/haproxy", "#!/bin/sh\nunset LD_PRELOAD\nexec /opt/bin/haproxy \"$@\"\n");
+        Path wrapper =
+                host.write("etc/bolabaden/bin/haproxy", "#!/bin/sh\nunset LD_PRELOAD\nexec /opt/bin/haproxy \"$@\"\n");
         Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
         installed.override("outrider", """
                 environment:
@@ -106,7 +114,8 @@ final class Node implements Door {
     /** Moves each of {@link #disks} to a small tmpfs, which a test can safely fill. */
     void mountDisks() {
         // The shell's working directory stays the one below the mount, so cp copies its files, owner and mode.
-        disks().forEach(disk -> shell("cd \"$1\" && mount -t tmpfs -o size=2m outrider-acceptance \"$1\" && cp -a . \"$1\"", disk));
+        disks().forEach(disk ->
+                shell("cd \"$1\" && mount -t tmpfs -o size=2m outrider-acceptance \"$1\" && cp -a . \"$1\"", disk));
     }
 
     /** Unmounts the disks, which discards their files. */
@@ -115,7 +124,8 @@ final class Node implements Door {
     }
 
     private void shell(String script, Path... arguments) {
-        String[] words = Stream.concat(Stream.of("-c", script, "sh"), Stream.of(arguments).map(Path::toString))
+        String[] words = Stream.concat(
+                        Stream.of("-c", script, "sh"), Stream.of(arguments).map(Path::toString))
                 .toArray(String[]::new);
         Pki.Programs.Ended ended = Pki.Programs.run(home(), "sh", words);
         assertThat(ended.exit()).as(ended.text()).isZero();
@@ -145,7 +155,8 @@ final class Node implements Door {
     /** Starts the sidecar, and waits until its API answers. */
     void startSidecar() {
         sidecar().start();
-        await().atMost(TestCluster.PATIENCE).until(() -> sidecar().get("/health/live").status() == 200);
+        await().atMost(TestCluster.PATIENCE)
+                .until(() -> sidecar().get("/health/live").status() == 200);
     }
 
     /** The backend of that name as the sidecar reports it; missing if it reports none. */
@@ -205,7 +216,12 @@ final class Node implements Door {
 
     private Duration setting(String service, String key, ChronoUnit unit) {
         String text = Deployment.text(installed.pathOf(service, "/data/" + service + ".conf"));
-        String value = Pattern.compile(key + " (\\d+)").matcher(text).results().findFirst().orElseThrow().group(1);
+        String value = Pattern.compile(key + " (\\d+)")
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
         return Duration.of(Long.parseLong(value), unit);
     }
 

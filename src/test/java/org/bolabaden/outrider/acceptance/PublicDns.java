@@ -58,12 +58,7 @@ public final class PublicDns {
                                         "zone \"%1$s\" { type primary; file \"%1$s.zone\"; allow-update { key \"%2$s\"; }; };"
                                                 .formatted(zone, KEY))
                                 .collect(Collectors.joining("\n"))));
-        new Program(
-                        network,
-                        host,
-log,
-                        List.of("named", "-g", "-n", "1", "-c", file.toString()))
-                .start();
+        new Program(network, host, log, List.of("named", "-g", "-n", "1", "-c", file.toString())).start();
     }
 
     private static String generated() throws IOException {
@@ -80,5 +75,4 @@ log,
     boolean hasAdded(String name, String address) {
         return Deployment.text(log).contains("adding an RR at '" + name + "' A " + address);
     }
-
 }

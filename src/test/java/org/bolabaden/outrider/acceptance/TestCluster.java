@@ -56,7 +56,8 @@ final class TestCluster implements Cluster, AutoCloseable {
 
     private final Path directory;
     private final Fleet fleet;
-    private final Installer installer = new Installer().with("--domain=" + SITE, "--profiles=edge redis", "--set=REGISTRY=own");
+    private final Installer installer =
+            new Installer().with("--domain=" + SITE, "--profiles=edge redis", "--set=REGISTRY=own");
     private final PublicDns dns;
     private final Authority authority;
     private final List<Node> nodes = new ArrayList<>();
@@ -78,7 +79,8 @@ final class TestCluster implements Cluster, AutoCloseable {
             fleet.install(installer.ordering(authority.roots()));
             seededRegistry = Files.readString(fleet.node(1).installed().path(InstalledNode.ETC + "/services.yaml"));
             start();
-            traffic = new Traffic(network(), "user", directory, authority.root(), Visits.ofTheSites(installer.redisPassword()));
+            traffic = new Traffic(
+                    network(), "user", directory, authority.root(), Visits.ofTheSites(installer.redisPassword()));
             awaitWell();
         } catch (IOException | RuntimeException | AssertionError failed) {
             release();
@@ -104,7 +106,14 @@ final class TestCluster implements Cluster, AutoCloseable {
 
     private void start() throws IOException {
         distribute(registry(3));
-        network().start("internet", directory.resolve("git.log"), "git", "daemon", "--export-all", "--base-path=" + directory);
+        network()
+                .start(
+                        "internet",
+                        directory.resolve("git.log"),
+                        "git",
+                        "daemon",
+                        "--export-all",
+                        "--base-path=" + directory);
         for (FleetNode host : fleet.nodes()) {
             Node node = new Node(host);
             nodes.add(node);
@@ -115,12 +124,15 @@ final class TestCluster implements Cluster, AutoCloseable {
         node(2).fakeClock();
         fleet.start();
         // The visitors take the nodes' addresses from DNS, and a node enters DNS when it has a certificate.
-        await("all nodes in DNS; see " + directory).atMost(PATIENCE).until(() -> nodes.stream().allMatch(node -> dns.hasAdded(SITE, node.address())));
+        await("all nodes in DNS; see " + directory)
+                .atMost(PATIENCE)
+                .until(() -> nodes.stream().allMatch(node -> dns.hasAdded(SITE, node.address())));
     }
 
     /** The registry that the installer has begun, with the site, and with Dozzle on these nodes. Both also serve plain HTTP. */
     String registry(int... dozzle) {
-        return seededRegistry + """
+        return seededRegistry
+                + """
             http:
               bolabaden.org:
                 aliases: [www.bolabaden.org]
@@ -134,8 +146,8 @@ final class TestCluster implements Cluster, AutoCloseable {
                 backends:
             %s
             """.formatted(IntStream.of(dozzle)
-                                .mapToObj(number -> "      - {host: node" + number + ", port: " + Node.DOZZLE + "}")
-                                .collect(Collectors.joining("\n")));
+                        .mapToObj(number -> "      - {host: node" + number + ", port: " + Node.DOZZLE + "}")
+                        .collect(Collectors.joining("\n")));
     }
 
     /** Pushes this registry, for every node to pull. */
@@ -368,13 +380,23 @@ final class TestCluster implements Cluster, AutoCloseable {
     /** Fills the disks that hold the sidecar's state and the proxies' files. */
     void fill(Node node) {
         for (Path disk : node.disks()) {
-            assertThat(output(node.name(), List.of("env", "LC_ALL=C", "dd", "if=/dev/zero", "of=" + disk.resolve("ballast"), "bs=4096")))
+            assertThat(output(
+                            node.name(),
+                            List.of(
+                                    "env",
+                                    "LC_ALL=C",
+                                    "dd",
+                                    "if=/dev/zero",
+                                    "of=" + disk.resolve("ballast"),
+                                    "bs=4096")))
                     .contains("No space left");
         }
     }
 
     void free(Node node) {
-        node.disks().forEach(disk -> output(node.name(), List.of("rm", disk.resolve("ballast").toString())));
+        node.disks()
+                .forEach(disk -> output(
+                        node.name(), List.of("rm", disk.resolve("ballast").toString())));
     }
 
     /** Sets how far the clock of the node's sidecar is off, in seconds. */
@@ -384,8 +406,7 @@ final class TestCluster implements Cluster, AutoCloseable {
 
     /** When the node's sidecar checked that backend last, by its own clock. */
     Instant checkedAt(Node node, String backend) {
-        return Instant.parse(
-                node.backend(backend).path("last_check").path("at").asText());
+        return Instant.parse(node.backend(backend).path("last_check").path("at").asText());
     }
 
     /** Waits until the time of the backend's last check is less than {@code ahead} ahead of the test's clock. */

@@ -16,18 +16,19 @@ import java.util.List;
  */
 public record Visits(String domain, List<String> urls, Duration every, boolean keeping, int redis, String password) {
     /** HTTP and HTTPS requests for a site that runs on two nodes and a site that runs on one. */
-    static Visits ofTheSites(String redisPassword) { return new Visits(
-            "bolabaden.org",
-            List.of(
-                    "http://bolabaden.org",
-                    "https://bolabaden.org",
-                    "http://dozzle.bolabaden.org",
-                    "https://dozzle.bolabaden.org"),
-            Duration.ofMillis(20),
-            false,
-            Node.REDIS_FRONT,
-            redisPassword);
-}
+    static Visits ofTheSites(String redisPassword) {
+        return new Visits(
+                "bolabaden.org",
+                List.of(
+                        "http://bolabaden.org",
+                        "https://bolabaden.org",
+                        "http://dozzle.bolabaden.org",
+                        "https://dozzle.bolabaden.org"),
+                Duration.ofMillis(20),
+                false,
+                Node.REDIS_FRONT,
+                redisPassword);
+    }
 
     /** Returns the command-line arguments that {@link #of} parses. */
     List<String> arguments() {

@@ -60,13 +60,14 @@ class BundledTraefikIT {
                   plugins: {listed: {moduleName: example.org/listed, version: v1.2.0}}
                   localPlugins: {own: {moduleName: example.org/own}}
                 """);
-        node.docker().run(
-                "shop",
-                "traefik.http.routers.shop.rule=Host(`shop.example.org`)",
-                "traefik.http.routers.shop.middlewares=listed,own,buffered",
-                "traefik.http.middlewares.listed.plugin.listed.header=X-Listed",
-                "traefik.http.middlewares.own.plugin.own.header=X-Own",
-                "traefik.http.middlewares.buffered.buffering.memResponseBodyBytes=16");
+        node.docker()
+                .run(
+                        "shop",
+                        "traefik.http.routers.shop.rule=Host(`shop.example.org`)",
+                        "traefik.http.routers.shop.middlewares=listed,own,buffered",
+                        "traefik.http.middlewares.listed.plugin.listed.header=X-Listed",
+                        "traefik.http.middlewares.own.plugin.own.header=X-Own",
+                        "traefik.http.middlewares.buffered.buffering.memResponseBodyBytes=16");
         node.traefik().start();
 
         Answer answer = served("shop");
@@ -88,13 +89,21 @@ class BundledTraefikIT {
                   services: {control: {loadBalancer: {servers: [{url: 'http://any.other.internal:%d'}]}}}
                 """.formatted(EchoApplication.PORT));
         node.traefik().start();
-        assertThat(served("control").container()).as("the wildcard answers for any name").isEqualTo("elsewhere");
-        node.serve(8123, (_, connection) -> HttpMessage.answer(200, Map.of(), connection.getLocalAddress().getHostAddress()));
+        assertThat(served("control").container())
+                .as("the wildcard answers for any name")
+                .isEqualTo("elsewhere");
+        node.serve(
+                8123,
+                (_, connection) -> HttpMessage.answer(
+                        200, Map.of(), connection.getLocalAddress().getHostAddress()));
 
-        node.docker().run(Container.inHostNetwork("media", Map.of(
-                "traefik.enable", "true",
-                "traefik.http.routers.media.rule", "Host(`media.example.org`)",
-                "traefik.http.services.media.loadbalancer.server.port", "8123")));
+        node.docker()
+                .run(Container.inHostNetwork(
+                        "media",
+                        Map.of(
+                                "traefik.enable", "true",
+                                "traefik.http.routers.media.rule", "Host(`media.example.org`)",
+                                "traefik.http.services.media.loadbalancer.server.port", "8123")));
 
         assertThat(served("media").body()).as("the address that Traefik asked").isEqualTo("127.0.0.1");
     }
@@ -103,7 +112,15 @@ class BundledTraefikIT {
         try {
             return fleet.visitor(Source.STRANGER).awaitStatus(200, node, "https://" + name + ".example.org/");
         } catch (ConditionTimeoutException never) {
-            throw new AssertionError(node.traefik().log().lines().filter(line -> line.contains("error")).limit(5).toList().toString(), never);
+            throw new AssertionError(
+                    node.traefik()
+                            .log()
+                            .lines()
+                            .filter(line -> line.contains("error"))
+                            .limit(5)
+                            .toList()
+                            .toString(),
+                    never);
         }
     }
 }

@@ -19,8 +19,7 @@ final class ManualContainers implements AutoCloseable {
     private final StandInImages images = new StandInImages(this::wake);
     private final Map<String, Service> containers = new HashMap<>();
 
-    private record Service(
-            String address, JsonNode definition, Map<String, String> labels, List<WebServer> servers) {}
+    private record Service(String address, JsonNode definition, Map<String, String> labels, List<WebServer> servers) {}
 
     ManualContainers(Fleet fleet, FleetNode node) throws IOException {
         sockets = new NamespaceSockets(fleet.network().file(node.name()));

@@ -42,7 +42,8 @@ final class ManualHost {
         String outrider =
                 node.outrider().command().stream().map(ContainerScript::quoted).collect(Collectors.joining(" "));
         Files.setPosixFilePermissions(
-                node.write("usr/local/bin/docker", DOCKER.formatted(outrider)), PosixFilePermissions.fromString("rwxr-xr-x"));
+                node.write("usr/local/bin/docker", DOCKER.formatted(outrider)),
+                PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
     /** The manual's address of node1 is 10.8.0.1. */

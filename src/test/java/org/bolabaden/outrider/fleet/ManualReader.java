@@ -26,7 +26,9 @@ final class ManualReader implements AutoCloseable {
     ManualReader(Path directory, String... options) throws IOException {
         fleet = new Fleet(directory, List.of("node1", "node2", "node3"));
         catalogue = new PluginCatalogue(fleet);
-        fleet.install(new Installer().naming(node -> node.name() + ".example.org", ManualHost::address).with(options));
+        fleet.install(new Installer()
+                .naming(node -> node.name() + ".example.org", ManualHost::address)
+                .with(options));
         for (FleetNode node : fleet.nodes()) {
             hosts.add(new ManualHost(fleet, node));
         }
@@ -52,7 +54,10 @@ final class ManualReader implements AutoCloseable {
                 case "compose.yaml" -> host.containers().up(file.getName(1).toString(), YamlFile.parse(text));
                 case "services.yaml" -> host.node().installed().registry().add(text);
                 case "watcher.yaml" -> host.node().installed().watcher().add(text);
-                case "traefik.yml" -> { publishPlugins(text); host.addToTraefik(text); }
+                case "traefik.yml" -> {
+                    publishPlugins(text);
+                    host.addToTraefik(text);
+                }
                 default -> host.node().write(file.toString().substring(1), text.substring(place.end()));
             }
         }
@@ -60,14 +65,16 @@ final class ManualReader implements AutoCloseable {
 
     private void publishPlugins(String staticConfiguration) throws IOException {
         for (JsonNode plugin : YamlFile.parse(staticConfiguration).at("/experimental/plugins")) {
-            catalogue.publish(plugin.path("moduleName").asText(), plugin.path("version").asText(), StandInImages.SABLIER_PLUGIN);
+            catalogue.publish(
+                    plugin.path("moduleName").asText(), plugin.path("version").asText(), StandInImages.SABLIER_PLUGIN);
         }
     }
 
     private List<ManualHost> named(String where) {
         return hosts.stream()
                 .filter(host -> where.equals("every node")
-                        || where.replace("any node", "node1").contains(host.node().name()))
+                        || where.replace("any node", "node1")
+                                .contains(host.node().name()))
                 .toList();
     }
 

@@ -62,15 +62,15 @@ public final class NodeTraefik extends Daemon {
         if (node().isInstalled()) {
             return node().installed().traefikCommand(program(line));
         }
-        Path file = node().write("traefik.yaml", """
+        Path file = node().write(
+                        "traefik.yaml", """
                 global: {checkNewVersion: false, sendAnonymousUsage: false}
                 log: {level: WARN, noColor: true}
                 providers: {providersThrottleDuration: 200ms, file: {directory: %s, watch: true}}
                 entryPoints:
                   %s
                 %s
-                """.formatted(
-                        node().dynamic(), String.join("\n  ", entryPoints), settings));
+                """.formatted(node().dynamic(), String.join("\n  ", entryPoints), settings));
         return List.of(program(line).toString(), "--configFile=" + file);
     }
 }

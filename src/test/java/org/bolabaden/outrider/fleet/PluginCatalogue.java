@@ -27,10 +27,20 @@ final class PluginCatalogue {
                 ssl_certificate_key %s;
                 location /public/download/ { alias %s/; }
                 location /public/validate/ { return 200; }
-                """.formatted(own.certificate(), own.key(), directory)));
+                """.formatted(
+                        own.certificate(), own.key(), directory)));
         fleet.network()
                 .host("catalogue", 54)
-                .start("catalogue", directory.resolve("log"), "nginx", "-p", directory + "/", "-c", file.toString(), "-e", "error.log");
+                .start(
+                        "catalogue",
+                        directory.resolve("log"),
+                        "nginx",
+                        "-p",
+                        directory + "/",
+                        "-c",
+                        file.toString(),
+                        "-e",
+                        "error.log");
         fleet.nodes().forEach(node -> node.write("etc/hosts", "127.0.0.1 localhost\n10.99.0.54 " + NAME + "\n"));
         await().atMost(Daemon.PATIENCE).until(() -> Files.exists(directory.resolve("nginx.pid")));
     }
@@ -38,9 +48,13 @@ final class PluginCatalogue {
     /** The files of a middleware whose source is the Go package {@code plugin}, by their names. */
     static Map<String, String> files(String module, String source) {
         return Map.of(
-                "go.mod", "module " + module + "\n",
-                ".traefik.yml", "{displayName: Test, type: middleware, import: %s, basePkg: plugin, summary: A test, testData: {}}\n".formatted(module),
-                "plugin.go", source);
+                "go.mod",
+                "module " + module + "\n",
+                ".traefik.yml",
+                "{displayName: Test, type: middleware, import: %s, basePkg: plugin, summary: A test, testData: {}}\n"
+                        .formatted(module),
+                "plugin.go",
+                source);
     }
 
     void publish(String module, String version, String source) throws IOException {
