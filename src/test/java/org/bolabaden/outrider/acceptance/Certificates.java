@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.bolabaden.outrider.fleet.Daemon;
+import org.bolabaden.outrider.fleet.InstalledNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedCluster.class)
 class Certificates {
     private static final String VAULT = "vault.bolabaden.org";
-    private static final String AUTHORITY = Node.SEEN_BY_TRAEFIK + "/vault-ca.pem";
+    private static final String AUTHORITY = InstalledNode.ETC + "/secrets/registry/vault-ca.pem";
     private static final int PORT = 8443;
 
     private final TestCluster stage;
@@ -35,7 +36,7 @@ class Certificates {
         authority("ours");
         authority("somebody-elses");
         for (Node one : stage.nodes()) {
-            Files.copy(directory.resolve("ours.pem"), one.installed().pathOf("traefik", AUTHORITY));
+            Files.copy(directory.resolve("ours.pem"), one.installed().path(AUTHORITY));
         }
         vault = node.nginx("vault", """
             listen %d ssl;

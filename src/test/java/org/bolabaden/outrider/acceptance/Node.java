@@ -34,9 +34,6 @@ final class Node implements Door {
     static final int SITE = 8080;
     static final int DOZZLE = 9999;
 
-    /** Traefik opens a service's {@code tls.ca} itself, and this is the only directory that it shares with the sidecar. */
-    static final String SEEN_BY_TRAEFIK = "/etc/traefik/dynamic";
-
     // Debian's libfaketime; without it the loader says so and goes on, and the one test that needs it fails.
     private static final String FAKETIME = "/usr/$LIB/faketime/libfaketimeMT.so.1";
     private static final String CLOCK = InstalledNode.ETC + "/clock";
@@ -60,10 +57,7 @@ final class Node implements Door {
                 "etc/bolabaden/distribution.yaml",
                 "method: git\nrepo: " + repository + "\ninterval: 1s\ntimeout: 10s\n");
         shell("install -m 640 -g 65532 \"$1\" \"$2\"", dns.key(), installed.path(DNS_KEY));
-        installed
-                .watcher()
-                .edit(text -> text.replace("read_files_in: [", "read_files_in: [" + SEEN_BY_TRAEFIK + ", ")
-                        + """
+        installed.watcher().edit(text -> text + """
                 # Each test is another death of the same backends within minutes, which would count as flapping.
                 health_checks: {flap: off}
                 dns:
