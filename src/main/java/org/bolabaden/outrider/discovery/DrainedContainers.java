@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.BackendId;
+import org.bolabaden.outrider.registry.DiscoveredRoute;
 import org.bolabaden.outrider.registry.Registry;
 import org.bolabaden.outrider.registry.Service;
 import org.bolabaden.outrider.traefik.TraefikApi;
@@ -46,7 +47,9 @@ final class DrainedContainers {
                 service.route().map(route -> route.legs().getFirst().above()).orElse(OptionalInt.empty());
         return service.backends().size() > 1
                 && above.isPresent()
-                && api.priority(service.name().value()).equals(above);
+                && Stream.of("", DiscoveredRoute.BESIDE_THE_USERS)
+                        .anyMatch(suffix ->
+                                api.priority(service.name().value() + suffix).equals(above));
     }
 
     /** Returns for each drained container whether it still gets visitors, from the last reading. Sends no request. */

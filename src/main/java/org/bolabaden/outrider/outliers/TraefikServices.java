@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Tells which backends stand behind a service in Traefik's metrics. Pure. */
 final class TraefikServices {
     // builtin:traefik-http names Traefik's services SERVICE[:POOL][:hosts|:edges][:at:SERVER], and those of another
-    // node SERVICE[:http][:at:SERVER].
+    // node SERVICE[:http][:shared][:at:SERVER].
     private static final String PROVIDER = "@file";
     private static final String AT = ":at:";
 
@@ -62,6 +62,9 @@ final class TraefikServices {
                 name.substring(0, name.length() - PROVIDER.length()).split(AT, 2);
         List<String> parts = List.of(poolAndServer[0].split(":", -1));
         return planned(parts.getFirst())
+                // The user's file may name a container's own service like its host.
+                .filter(service ->
+                        service.service().route().isEmpty() || !containers().containsKey(name))
                 .filter(service -> !isCountedByHaproxy(service.service(), parts))
                 .map(service -> members(service)
                         .filter(backend -> poolAndServer.length > 1

@@ -37,6 +37,8 @@ public record DiscoveredRoute(
         List<NodeName> apart,
         Copies copies,
         Optional<NodeMark> mark) {
+    /** Follows the service's name in Traefik, if a file of the user's has a router or a service of that name. */
+    public static final String BESIDE_THE_USERS = ":shared";
 
     public DiscoveredRoute {
         HostName.requireValid(host);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.bolabaden.outrider.plan.Plan;
@@ -28,10 +29,12 @@ final class EdgeRouters {
 
     private final Forwarding forwarding;
     private final NodeSettings.Traefik settings;
+    private final Set<String> takenNames;
 
-    private EdgeRouters(Forwarding forwarding, NodeSettings.Traefik settings) {
+    private EdgeRouters(Forwarding forwarding, NodeSettings.Traefik settings, Set<String> takenNames) {
         this.forwarding = forwarding;
         this.settings = settings;
+        this.takenNames = takenNames;
     }
 
     /**
@@ -41,9 +44,11 @@ final class EdgeRouters {
      * more than a second, and with fifty names in a router a tenth of that. So if there are many names, those that go
      * the same way share their routers. On the hop by headers they also share the connections, which are made with the
      * first one's server name.
+     *
+     * @param takenNames names that the user's files have, and that these routers must therefore avoid
      */
-    static List<EdgeRouter> of(Plan plan, NodeSettings.Traefik settings) {
-        EdgeRouters maker = new EdgeRouters(plan.forwarding(), settings);
+    static List<EdgeRouter> of(Plan plan, NodeSettings.Traefik settings, Set<String> takenNames) {
+        EdgeRouters maker = new EdgeRouters(plan.forwarding(), settings, takenNames);
         List<ServicePlan> discovered = plan.services().values().stream()
                 .filter(service -> service.service().route().isPresent())
                 .toList();
@@ -115,6 +120,10 @@ final class EdgeRouters {
         return service.name().value() + (leg.equals(route.legs().getFirst()) ? "" : ":http");
     }
 
+    private String untaken(String name) {
+        return takenNames.contains(name) ? name + DiscoveredRoute.BESIDE_THE_USERS : name;
+    }
+
     private Optional<EdgeRouter> router(ServicePlan plan, DiscoveredRoute route, RouteLeg leg) {
         List<ServerPlan> others = others(plan, leg);
         Optional<Forwarding.Listener> listener =
@@ -125,7 +134,7 @@ final class EdgeRouters {
         boolean raised = isPassedOver(plan) && others.stream().anyMatch(EdgeRouters::isUp);
         return EdgeDoor.of(leg.scheme(), route.here(), settings)
                 .map(door -> new EdgeRouter(
-                        name(plan.service(), route, leg),
+                        untaken(name(plan.service(), route, leg)),
                         new HopRules(
                                 route.rule(),
                                 leg.except(),

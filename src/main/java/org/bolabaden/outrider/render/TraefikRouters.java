@@ -23,7 +23,8 @@ import org.bolabaden.outrider.registry.TraefikVersion;
  * @param guarded tells whether a router of the user's guards a host
  * @param entryPoints all entry points, if a router that names none would not listen at all of them; else none
  * @param secureEntryPoints the entry points that serve HTTPS; none if they are taken to be the default ones
- * @param takenNames which of the {@link #OFFERED_MIDDLEWARES} the user's files define, or may define
+ * @param takenNames which of the {@link #OFFERED_MIDDLEWARES} the user's files define or may define, and the names of
+ *     their routers and services that a discovered service could have too
  * @param twins for each service whose routers need copies with TLS, the entry point of these
  */
 public record TraefikRouters(

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.registry.TraefikVersion;
 import org.bolabaden.outrider.render.TraefikRouters;
@@ -26,7 +27,7 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
  * @param middlewares by full name
  * @param all true if Traefik's API told it, so that nothing is missing
  * @param entrances what its entry points mean for Outrider's routers
- * @param takenNames the names of middlewares that Outrider would offer, and that the user's files define or may define
+ * @param takenNames the names in the user's files that Outrider's file could have too: see {@link TraefikRouters#takenNames}
  */
 record ExistingTraefik(
         Optional<TraefikVersion> version,
@@ -66,10 +67,15 @@ record ExistingTraefik(
     }
 
     private static Set<String> takenNames(TraefikConfig files) {
-        return TraefikRouters.OFFERED_MIDDLEWARES.stream()
+        Stream<String> middlewares = TraefikRouters.OFFERED_MIDDLEWARES.stream()
                 .filter(name -> !files.unreadableFiles().isEmpty()
-                        || files.http().middlewares().containsKey(Element.qualified(name, FileAdapter.PROVIDER)))
-                .collect(Collectors.toSet());
+                        || files.http().middlewares().containsKey(Element.qualified(name, FileAdapter.PROVIDER)));
+        // The name of a discovered service begins with a full host name, so it has a dot.
+        Stream<String> likeHosts = Stream.concat(
+                        files.http().routers().keySet().stream(), files.http().services().keySet().stream())
+                .map(Definitions::localName)
+                .filter(name -> name.contains("."));
+        return Stream.concat(middlewares, likeHosts).collect(Collectors.toSet());
     }
 
     /** Drops the routers that were guessed from unreadable files. */
