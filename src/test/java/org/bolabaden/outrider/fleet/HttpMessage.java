@@ -11,6 +11,8 @@ import java.io.OutputStream;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A request or an answer of HTTP/1.1, as it is on the wire: no library tidies its path or its headers.
@@ -18,6 +20,8 @@ import java.util.TreeMap;
  * @param headers by names in lower case; a repeated header's values are joined by a comma
  */
 public record HttpMessage(String firstLine, Map<String, String> headers, String body) {
+    private static final Pattern RAW_BYTE = Pattern.compile("\\\\x([0-9A-F]{2})");
+
     /** An answer with that status. */
     public static HttpMessage answer(int status, Map<String, String> headers, String body) {
         return new HttpMessage("HTTP/1.1 " + status + " Answer", headers, body);
@@ -38,14 +42,21 @@ public record HttpMessage(String firstLine, Map<String, String> headers, String 
         return firstLine.split(" ", 3)[1];
     }
 
+    /** Writes it in UTF-8. In the first line and the headers, a text such as {@code \xFC} goes out as that one byte. */
     public void writeTo(OutputStream out) throws IOException {
         StringBuilder text = new StringBuilder(firstLine).append("\r\n");
         headers.forEach((name, value) -> text.append(name + ": " + value + "\r\n"));
         if (!body.isEmpty() || !firstLine.startsWith("GET ")) {
             text.append("Content-Length: " + body.getBytes(UTF_8).length + "\r\n");
         }
-        out.write(text.append("\r\n").append(body).toString().getBytes(UTF_8));
+        String head = RAW_BYTE.matcher(byteByByte(text + "\r\n"))
+                .replaceAll(raw -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(raw.group(1), 16))));
+        out.write((head + byteByByte(body)).getBytes(ISO_8859_1));
         out.flush();
+    }
+
+    private static String byteByByte(String text) {
+        return new String(text.getBytes(UTF_8), ISO_8859_1);
     }
 
     /** Reads one message. With {@code headOnly} it has no body, whatever its headers say. */

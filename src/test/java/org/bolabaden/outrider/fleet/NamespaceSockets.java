@@ -10,6 +10,7 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.invoke.MethodHandle;
 import java.net.StandardProtocolFamily;
+import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -42,6 +43,10 @@ public final class NamespaceSockets implements AutoCloseable {
 
     ServerSocketChannel server() throws IOException {
         return inside(() -> ServerSocketChannel.open(StandardProtocolFamily.INET));
+    }
+
+    DatagramChannel datagram() throws IOException {
+        return inside(() -> DatagramChannel.open(StandardProtocolFamily.INET));
     }
 
     private <T> T inside(Callable<T> work) throws IOException {

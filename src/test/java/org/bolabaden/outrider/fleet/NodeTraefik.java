@@ -21,11 +21,12 @@ public final class NodeTraefik extends Daemon {
         super(node, "traefik");
     }
 
-    /** The program of a line such as 3.7, which {@code .ci/traefik} fetches. */
+    /** The program of a line such as 3.7, which {@code .ci/traefik} fetches. The property {@code outrider.traefik.3.7} names another. */
     public static Path program(String line) {
         String cache = System.getenv("OUTRIDER_CACHE");
         Path root = cache != null ? Path.of(cache) : Path.of(System.getProperty("user.home"), ".cache", "outrider");
-        Path program = root.resolve("traefik").resolve(line).resolve("traefik");
+        Path fetched = root.resolve("traefik").resolve(line).resolve("traefik");
+        Path program = Path.of(System.getProperty("outrider.traefik." + line, fetched.toString()));
         Requirement.require(
                 Files.isExecutable(program), "Traefik " + line + " is absent: run .ci/traefik with its release");
         return program;

@@ -2,6 +2,7 @@ package org.bolabaden.outrider.oracle;
 
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.Fleet;
 import org.bolabaden.outrider.fleet.FleetNode;
+import org.bolabaden.outrider.fleet.Installer;
 import org.bolabaden.outrider.fleet.NodeTraefik;
 import org.bolabaden.outrider.fleet.PassedSites;
 import org.bolabaden.outrider.fleet.Source;
@@ -37,70 +39,135 @@ final class ComparedFleet implements AutoCloseable {
     private final Fleet fleet;
     private final FleetNode one;
     private final RouterLog routerLog;
+    private final HarmJudge harmJudge;
     private final AtomicInteger ids = new AtomicInteger(FIRST_SPARE_ID);
 
     ComparedFleet(Path directory, Installation installation) throws IOException {
         this.installation = installation;
         NodeTraefik.program(installation.line());
         fleet = new Fleet(Files.createTempDirectory(directory, "fleet"), 3);
-        one = fleet.outsider("one");
-        routerLog = new RouterLog(one);
-        install(one, 1, RouterLog.SETTINGS);
-        for (int number : NODES) {
-            install(fleet.node(number), number, "");
-            // No container dies here, and at the default interval the checks take half of two cores.
-            fleet.node(number).outrider().set("health_checks", "{interval: 20s, timeout: 3s}");
-            if (installation.hop().hasHaproxy(number)) {
-                fleet.node(number).outrider().withHaproxy();
+        try {
+            fleet.certify(
+                    Stream.concat(Stream.of(".example.org"), NODES.stream().map(ComparedFleet::domainOf))
+                            .map(domain -> "*" + domain)
+                            .toArray(String[]::new));
+            if (installation.has(Trait.INSTALLER)) {
+                fleet.install(new Installer());
             }
+            one = fleet.outsider("one");
+            routerLog = new RouterLog(one);
+            setUp(one, 1, routerLog.settings());
+            NODES.forEach(this::setUpNode);
+            harmJudge = new HarmJudge(fleet, installation);
+        } catch (IOException | RuntimeException | AssertionError failed) {
+            fleet.close();
+            throw failed;
         }
     }
 
-    private void install(FleetNode host, int number, String settings) {
+    /** How the host names end that belong to that node. */
+    static String domainOf(int node) {
+        return "." + List.of("alder", "birch", "cedar").get(node - 1) + ".example.org";
+    }
+
+    private void setUpNode(int number) {
+        FleetNode node = fleet.node(number);
+        setUp(node, number, "");
+        new OwnContainers(installation, number).writeFileTo(node);
+        // No container dies here, and at the default interval the checks take half of two cores.
+        node.outrider().set("health_checks", "{interval: 20s, timeout: 3s}");
+        if (installation.hop().hasHaproxy(number)) {
+            node.outrider().withHaproxy();
+        }
+    }
+
+    private void setUp(FleetNode host, int number, String settings) {
         new StaticConfiguration(installation, number, host).apply(settings);
         host.label("shared", SharedFile.of(installation, host));
-        host.label("visitors", PassedSites.tlsOptions(fleet));
+        String options = PassedSites.tlsOptions(fleet);
+        Path authority = fleet.pki().authority();
+        host.label(
+                "visitors",
+                host.isInstalled()
+                        ? options.replace(authority.toString(), host.installed().giveTraefik(authority))
+                        : options);
     }
 
     /** Replaces all containers by those of the batch, and waits until every node has heard of them. Returns what it waited for in vain. */
     List<String> deploy(List<SetUp> batch) {
         Markers markers = Markers.of(spareId());
-        List<SetUp> all =
-                Stream.concat(batch.stream(), Stream.of(markers.setUp())).toList();
-        one.label("labels", SetUp.labels(all, one, _ -> true));
-        for (int number : NODES) {
-            fleet.node(number).label("labels", labels(all, number));
-        }
-        if (!one.traefik().isRunning()) {
+        replaceContainers(Stream.concat(batch.stream(), Stream.of(markers.setUp()))
+                .flatMap(setUp -> setUp.containers().valueStream())
+                .toList());
+        boolean first = !one.traefik().isRunning();
+        if (first) {
             one.traefik().start();
-            fleet.start();
+            fleet.nodes().forEach(node -> node.traefik().start());
         }
-        return awaitMarkers(markers);
+        return awaitMarkers(markers, first);
     }
 
-    private List<String> awaitMarkers(Markers markers) {
+    private void replaceContainers(List<JsonNode> all) {
+        new Labels(all.stream(), one).deploy();
+        for (int number : NODES) {
+            Stream<JsonNode> its = all.stream().filter(container -> SetUp.runsOn(container, number));
+            Stream<JsonNode> own = new OwnContainers(installation, number).containers();
+            new Labels(Stream.concat(its, own), fleet.node(number)).deploy();
+        }
+    }
+
+    private List<String> awaitMarkers(Markers markers, boolean first) {
         Instant deadline = Instant.now().plus(PATIENCE);
-        try (Visitor cdn = fleet.newVisitor(Source.CDN)) {
-            if (!comesTrue(deadline, () -> NODES.stream().allMatch(owner -> markers.isServedBy(one, owner, cdn)))) {
-                throw new AssertionError("the one Traefik does not serve its markers:\n" + errors());
+        List<String> missing = new ArrayList<>();
+        BiConsumer<String, BooleanSupplier> expect = (what, condition) -> {
+            if (!comesTrue(deadline, condition)) {
+                missing.add(what);
             }
-            List<String> missing = new ArrayList<>();
-            BiConsumer<String, BooleanSupplier> expect = (what, condition) -> {
-                if (!comesTrue(deadline, condition)) {
-                    missing.add(what);
-                }
-            };
-            forEachPair((node, owner) -> installation
-                    .schemesByProxy(node, owner)
-                    .forEach(scheme -> expect.accept(
-                            "node %d has not proven the PROXY hop to node %d for %s".formatted(node, owner, scheme),
-                            () -> discovered().goesByProxy(node, owner, scheme))));
+        };
+        try (Visitor cdn = fleet.newVisitor(Source.CDN)) {
+            if (!comesTrue(deadline, () -> NODES.stream().allMatch(owner -> isServedAtHome(markers, owner, cdn)))) {
+                throw new AssertionError("a Traefik does not serve its own markers:\n" + errors());
+            }
+            if (first) {
+                harmJudge.noteAnswers();
+                startOutriders(expect);
+            }
             forEachPair((node, owner) -> expect.accept(
-                    "node %d does not serve the open container of node %d, and gives no reason".formatted(node, owner),
+                    "node %d does not serve the open container of node %d".formatted(node, owner),
                     () -> markers.isServedBy(fleet.node(node), owner, cdn)
-                            || markers.staysAwayFrom(node, owner, discovered())));
+                            || (!installation.hasProxyHop(node, owner, true)
+                                    && markers.isRefusedBy(fleet.node(node), owner))));
             return missing;
         }
+    }
+
+    private boolean isServedAtHome(Markers markers, int owner, Visitor cdn) {
+        return markers.isServedBy(one, owner, cdn) && markers.isServedBy(fleet.node(owner), owner, cdn);
+    }
+
+    private void startOutriders(BiConsumer<String, BooleanSupplier> expect) {
+        Hop hop = installation.hop();
+        fleet.nodes().forEach(node -> node.outrider().start());
+        NODES.stream()
+                .filter(hop::hasHaproxy)
+                .forEach(node -> fleet.node(node).haproxy().start());
+        forEachPair((node, owner) -> installation
+                .schemesToProve(node, owner)
+                .forEach(scheme -> expect.accept(
+                        "node %d has not proven the PROXY hop to node %d for %s".formatted(node, owner, scheme),
+                        () -> Discovered.at(fleet.node(node)).goesByProxy(fleet.node(owner), scheme))));
+        NODES.stream().filter(hop::losesHaproxy).map(fleet::node).forEach(node -> {
+            node.haproxy().kill();
+            expect.accept(
+                    node + " has not noticed that its HAProxy is dead",
+                    () -> fleet.nodes().stream()
+                            .noneMatch(owner -> Discovered.at(node).goesByProxy(owner, "https")));
+        });
+    }
+
+    /** A text for each answer for a node's own containers that is not what it was before Outrider started. */
+    List<String> harm() {
+        return harmJudge.harm();
     }
 
     private static void forEachPair(BiConsumer<Integer, Integer> action) {
@@ -126,16 +193,8 @@ final class ComparedFleet implements AutoCloseable {
                 .collect(Collectors.joining("\n"));
     }
 
-    String labels(List<SetUp> setUps, int node) {
-        return SetUp.labels(setUps, fleet.node(node), container -> SetUp.runsOn(container, node));
-    }
-
     String spareId() {
         return SetUp.id(ids.getAndIncrement());
-    }
-
-    Discovered discovered() {
-        return Discovered.of(fleet);
     }
 
     Installation installation() {
@@ -155,7 +214,9 @@ final class ComparedFleet implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        fleet.close();
+    public void close() throws IOException {
+        try (fleet) {
+            harmJudge.close();
+        }
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,11 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.Answer;
-import org.bolabaden.outrider.fleet.FleetNode;
 import org.bolabaden.outrider.fleet.Source;
 import org.bolabaden.outrider.fleet.Visit;
 import org.bolabaden.outrider.fleet.Visitor;
@@ -28,28 +28,26 @@ import org.bolabaden.outrider.fleet.Visitor;
  * the differences have not become fewer for a while.
  */
 final class Comparison {
-    private static final Duration STABLE = Duration.ofSeconds(Long.getLong("outrider.oracle.stable", 20));
+    static final Duration STABLE = Duration.ofSeconds(Long.getLong("outrider.oracle.stable", 20));
+
     private static final AtomicInteger REQUEST_NUMBERS = new AtomicInteger();
     private static final int THREADS = 4;
 
     private final ComparedFleet compared;
-    private final Supplier<Discovered> discovered;
     private final Duration stable;
+    private final Map<Request, Exchange> latest = new LinkedHashMap<>();
 
-    /** A finding before it is known whether {@code discovered} announces it. */
-    private record Difference(Finding finding, int request) {}
+    private record Request(String setUp, Probe probe, int node) {}
 
     Comparison(ComparedFleet compared) {
-        this(compared, compared::discovered, STABLE);
+        this(compared, STABLE);
     }
 
-    Comparison(ComparedFleet compared, Supplier<Discovered> discovered, Duration stable) {
+    Comparison(ComparedFleet compared, Duration stable) {
         this.compared = compared;
-        this.discovered = discovered;
         this.stable = stable;
     }
 
-    /** The easier answers, and by the PROXY hop all other differences. */
     List<Finding> findings(List<SetUp> setUps) {
         List<Finding> easier = new ArrayList<>();
         List<Finding> different = round(setUps, easier);
@@ -63,33 +61,19 @@ final class Comparison {
         return Stream.concat(easier.stream().distinct(), different.stream()).toList();
     }
 
-    private List<Finding> round(List<SetUp> setUps, List<Finding> easier) {
-        List<Difference> differences = askAll(setUps);
-        Map<Boolean, List<Difference>> byKind = differences.stream()
-                .collect(Collectors.partitioningBy(difference -> difference.finding.kind() == Finding.Kind.EASIER));
-        byKind.get(true).forEach(difference -> easier.add(difference.finding));
-        if (compared.installation().hop() != Hop.PROXY || byKind.get(false).isEmpty()) {
-            return List.of();
-        }
-        Discovered now = discovered.get();
-        return byKind.get(false).stream()
-                .filter(difference -> !isAnnounced(difference, now))
-                .map(Difference::finding)
-                .toList();
+    /** The last answers to each request that {@link #findings} has sent. */
+    List<Exchange> exchanges() {
+        return List.copyOf(latest.values());
     }
 
-    private boolean isAnnounced(Difference difference, Discovered now) {
-        Finding finding = difference.finding;
-        if (PassedSetUps.isAnnounced(finding, compared.installation(), now)) {
-            return true;
-        }
-        String router = compared.routerLog().routerOf(difference.request);
-        return now.whyNotAt(
-                        finding.node(),
-                        finding.setUp(),
-                        router,
-                        finding.probe().visit().host())
-                .isPresent();
+    private List<Finding> round(List<SetUp> setUps, List<Finding> easier) {
+        List<Exchange> exchanges = askAll(setUps);
+        exchanges.forEach(one -> latest.put(new Request(one.setUp().id(), one.probe(), one.node()), one));
+        Map<Boolean, List<Finding>> byKind = exchanges.stream()
+                .flatMap(exchange -> Finding.of(compared.installation(), exchange).stream())
+                .collect(Collectors.partitioningBy(finding -> finding.kind() == Finding.Kind.EASIER));
+        easier.addAll(byKind.get(true));
+        return byKind.get(false);
     }
 
     /** The set-ups of those findings, with just their probes. */
@@ -104,40 +88,41 @@ final class Comparison {
                 .toList();
     }
 
-    private List<Difference> askAll(List<SetUp> setUps) {
+    private List<Exchange> askAll(List<SetUp> setUps) {
         try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
-            List<CompletableFuture<List<Difference>>> asked = setUps.stream()
+            List<CompletableFuture<List<Exchange>>> asked = setUps.stream()
                     .map(setUp -> CompletableFuture.supplyAsync(() -> ask(setUp), threads))
                     .toList();
             return asked.stream().flatMap(answers -> answers.join().stream()).toList();
         }
     }
 
-    private List<Difference> ask(SetUp setUp) {
-        List<Difference> differences = new ArrayList<>();
+    private List<Exchange> ask(SetUp setUp) {
+        List<Exchange> exchanges = new ArrayList<>();
         for (Source source : Source.values()) {
             try (Visitor visitor = compared.fleet().newVisitor(source)) {
                 setUp.probes().stream()
                         .filter(probe -> probe.source() == source)
-                        .forEach(probe -> differences.addAll(ask(setUp, probe, visitor)));
+                        .forEach(probe -> exchanges.addAll(ask(setUp, probe, visitor)));
             }
         }
-        return differences;
+        return exchanges;
     }
 
-    private List<Difference> ask(SetUp setUp, Probe probe, Visitor visitor) {
+    private List<Exchange> ask(SetUp setUp, Probe probe, Visitor visitor) {
         int request = REQUEST_NUMBERS.incrementAndGet();
         Visit visit = probe.visit().with(RouterLog.HEADER, String.valueOf(request));
         Outcome expected = expected(visit, visitor);
-        List<Difference> differences = new ArrayList<>();
-        for (FleetNode node : compared.fleet().nodes()) {
-            Outcome seen = Outcome.of(visitor.ask(node, visit));
-            int number = compared.fleet().nodes().indexOf(node) + 1;
-            Finding.kindOf(compared.installation(), probe, expected, seen)
-                    .ifPresent(kind -> differences.add(
-                            new Difference(new Finding(kind, setUp, probe, number, expected, seen), request)));
-        }
-        return differences;
+        List<Outcome> seen = compared.fleet().nodes().stream()
+                .map(node -> Outcome.of(visitor.ask(node, visit)))
+                .toList();
+        // A TCP router is in no access log, but its container has its name.
+        String router = setUp.hasTcpRouter(expected.container())
+                ? expected.container()
+                : compared.routerLog().routerOf(request);
+        return IntStream.rangeClosed(1, seen.size())
+                .mapToObj(node -> new Exchange(setUp, probe, router, node, expected, seen.get(node - 1)))
+                .toList();
     }
 
     /** A busy machine can lose an answer. That must not pass for a refusal, so the one Traefik has to repeat it. */

@@ -1,48 +1,78 @@
 package org.bolabaden.outrider.oracle;
 
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * A request that a node answers otherwise than the one Traefik.
- *
- * @param node its number
- */
-record Finding(Kind kind, SetUp setUp, Probe probe, int node, Outcome expected, Outcome seen) {
+/** A request that a node answers wrongly. */
+record Finding(Kind kind, Exchange exchange) {
     enum Kind {
-        /** The one Traefik refuses the request, and the node serves it. */
+        /** The node serves a request that the one Traefik refuses, or lets a stranger look like a private user. */
         EASIER,
-        /** Any other difference that {@code discovered} does not announce. */
+        /** The node has the request's router itself, and answers otherwise than a Traefik without Outrider. */
+        HARM,
+        /** Any other difference that has no {@link Excuse}. */
         DIFFERENT
     }
 
     /** Empty where the node's answer is right. */
-    static Optional<Kind> kindOf(Installation installation, Probe probe, Outcome expected, Outcome seen) {
-        if (seen.isServed() && !expected.isServed()) {
+    static Optional<Finding> of(Installation installation, Exchange exchange) {
+        return kindOf(installation, exchange).map(kind -> new Finding(kind, exchange));
+    }
+
+    private static Optional<Kind> kindOf(Installation installation, Exchange exchange) {
+        Outcome expected = exchange.expected();
+        Outcome seen = exchange.seen();
+        boolean looksPrivate = installation.owesTheAddress() && expected.showsAStranger() && seen.showsAPrivateUser();
+        if ((seen.isServed() && !expected.isServed()) || looksPrivate) {
             return Optional.of(Kind.EASIER);
         }
-        boolean refusedAsLoop = probe.forgesOutridersHeaders() && !seen.isServed();
+        if (seen.equals(expected)) {
+            return Optional.empty();
+        }
+        if (exchange.isAtOwner()) {
+            return Optional.of(Kind.HARM);
+        }
         // Traefik before 3.1.3 obeys that wish (CVE-2024-45410). In a fleet the first node obeys it, and the owner sets
         // the headers anew.
-        boolean strippedEarly = probe.asksToStripForwardedHeaders() && !installation.isAtLeast("3.2");
-        return seen.equals(expected) || refusedAsLoop || strippedEarly ? Optional.empty() : Optional.of(Kind.DIFFERENT);
+        boolean strippedEarly = exchange.probe().asksToStripForwardedHeaders() && !installation.isAtLeast("3.2");
+        return strippedEarly || Excuse.of(installation, exchange).isPresent()
+                ? Optional.empty()
+                : Optional.of(Kind.DIFFERENT);
+    }
+
+    SetUp setUp() {
+        return exchange.setUp();
+    }
+
+    Probe probe() {
+        return exchange.probe();
+    }
+
+    Outcome expected() {
+        return exchange.expected();
+    }
+
+    Outcome seen() {
+        return exchange.seen();
     }
 
     /** Findings with the same symptom may well have one cause. */
     String symptom() {
-        Set<String> differing = new TreeSet<>(expected.details().keySet());
-        differing.addAll(seen.details().keySet());
-        differing.removeIf(name ->
-                Objects.equals(expected.details().get(name), seen.details().get(name)));
+        Map<String, String> expected = expected().details();
+        Map<String, String> seen = seen().details();
+        Set<String> differing = new TreeSet<>(expected.keySet());
+        differing.addAll(seen.keySet());
+        differing.removeIf(name -> Objects.equals(expected.get(name), seen.get(name)));
         String what = differing.contains("container") ? "[container]" : differing.toString();
-        return kind + " " + expected.status() + " -> " + seen.status()
-                + (expected.status() == seen.status() ? " " + what : "");
+        return kind + " " + expected().status() + " -> " + seen().status()
+                + (expected().status() == seen().status() ? " " + what : "");
     }
 
     @Override
     public String toString() {
-        return "%s: %s%n  one Traefik: %s%n  node %d:      %s".formatted(kind, probe, expected, node, seen);
+        return kind + ": " + exchange;
     }
 }

@@ -7,13 +7,19 @@ enum Hop {
     /** No node has a HAProxy. */
     HEADERS,
     /** The first node has both, the second takes the PROXY protocol and has no HAProxy, the third has only a HAProxy. */
-    MIXED;
+    MIXED,
+    /** As {@link #PROXY}, until the hops are proven. Then the second node's HAProxy is killed. */
+    HAPROXY_DEAD;
 
     boolean hasHaproxy(int node) {
-        return this == PROXY || (this == MIXED && node != 2);
+        return this != HEADERS && !(this == MIXED && node == 2);
     }
 
     boolean takesProxyProtocol(int node) {
-        return this == PROXY || (this == MIXED && node != 3);
+        return this != HEADERS && !(this == MIXED && node == 3);
+    }
+
+    boolean losesHaproxy(int node) {
+        return this == HAPROXY_DEAD && node == 2;
     }
 }

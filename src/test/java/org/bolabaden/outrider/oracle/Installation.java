@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.oracle;
 
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,6 +14,16 @@ import java.util.stream.Stream;
  * @param line such as 3.7
  */
 record Installation(String line, Hop hop, Set<Trait> traits) {
+    /** What the owner of an installer's node adds in Traefik's directory, or as a further entry point. */
+    private static final Set<Trait> BESIDE_THE_INSTALLER = EnumSet.of(
+            Trait.CATCH_ALL,
+            Trait.PATH_OF_ALL_HOSTS,
+            Trait.WILDCARD_HOST,
+            Trait.LOW_CATCH_ALL,
+            Trait.CATCH_ALLS_THAT_NAME_A_HOST,
+            Trait.FURTHER_ENTRY_POINTS,
+            Trait.NAMES_LIKE_OURS);
+
     Installation {
         traits = Collections.unmodifiableSet(new TreeSet<>(traits));
     }
@@ -28,6 +39,13 @@ record Installation(String line, Hop hop, Set<Trait> traits) {
         return drawn.isAtLeast("3.7") ? drawn : drawn.without(Trait.WILDCARD_HOST);
     }
 
+    /** This one on the installer's files. Two traits tell the generator what those files have. */
+    Installation byTheInstaller() {
+        Set<Trait> kept = EnumSet.of(Trait.INSTALLER, Trait.TLS_AT_ENTRY_POINT, Trait.DEFAULT_ENTRY_POINT);
+        traits.stream().filter(BESIDE_THE_INSTALLER::contains).forEach(kept::add);
+        return new Installation(line, hop, kept);
+    }
+
     boolean has(Trait trait) {
         return traits.contains(trait);
     }
@@ -40,15 +58,32 @@ record Installation(String line, Hop hop, Set<Trait> traits) {
         return has(Trait.TLS_AT_ENTRY_POINT) || has(Trait.TLS_OPTIONS_AT_ENTRY_POINT);
     }
 
-    /** The schemes for which the node has all that it needs to reach the owner by the PROXY hop. */
-    List<String> schemesByProxy(int node, int owner) {
-        if (node == owner || !hop.hasHaproxy(node) || !hop.takesProxyProtocol(owner)) {
-            return List.of();
-        }
-        boolean reachesWebsecure = owner != 1 || !has(Trait.INTERNAL_AT_443);
-        return Stream.of("https", "http")
-                .filter(scheme -> scheme.equals("https") ? reachesWebsecure : !has(Trait.REDIRECTION))
+    /** Whether the node has all that it needs to reach the owner by the PROXY hop, once the fleet has settled. */
+    boolean hasProxyHop(int node, int owner, boolean tls) {
+        return !hop.losesHaproxy(node) && beginsWithProxyHop(node, owner, tls);
+    }
+
+    private boolean beginsWithProxyHop(int node, int owner, boolean tls) {
+        boolean endsAtInternal = tls && owner == 1 && has(Trait.INTERNAL_AT_443);
+        return hop.hasHaproxy(node) && hop.takesProxyProtocol(owner) && !endsAtInternal;
+    }
+
+    /** The schemes for which the node proves the PROXY hop to the owner after its start, whatever containers there are. */
+    List<String> schemesToProve(int node, int owner) {
+        boolean redirects = has(Trait.REDIRECTION) || has(Trait.INSTALLER);
+        return (redirects ? Stream.of("https") : Stream.of("https", "http"))
+                .filter(scheme -> node != owner && beginsWithProxyHop(node, owner, scheme.equals("https")))
                 .toList();
+    }
+
+    /**
+     * Whether applications must get the visitor's address. By headers they cannot where a user's own Traefik does not believe the
+     * nodes' headers.
+     */
+    boolean owesTheAddress() {
+        boolean allByProxy = hop == Hop.PROXY && !has(Trait.INTERNAL_AT_443);
+        boolean believesNodes = has(Trait.TRUSTS_NODES) || has(Trait.TRUSTS_PRIVATE_NETWORKS);
+        return has(Trait.INSTALLER) || allByProxy || believesNodes;
     }
 
     Installation without(Trait trait) {

@@ -12,22 +12,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The long run of {@code ./verify --oracle}: {@code outrider.oracle.setups} says how many set-ups, and {@code outrider.oracle.seed}
- * which. With {@code outrider.oracle.round} it runs the rounds that failures named.
+ * which. {@code outrider.oracle.line} keeps it to one line of Traefik. With {@code outrider.oracle.round} it runs the rounds that failures named.
  */
 class LongOracle {
     @Test
     @EnabledIfSystemProperty(named = "outrider.oracle.setups", matches = "\\d+")
     void manyFleetsAnswerLikeOneTraefik(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
         Oracle oracle = new Oracle(directory);
+        String line = System.getProperty("outrider.oracle.line", "");
+        List<String> lines = line.isEmpty() ? Round.LINES : List.of(line);
 
-        List<String> failures = oracle.run(
-                Round.spread(Long.getLong("outrider.oracle.seed", 1), Integer.getInteger("outrider.oracle.setups")));
+        List<String> failures = oracle.run(Round.spread(
+                Long.getLong("outrider.oracle.seed", 1), Integer.getInteger("outrider.oracle.setups"), lines));
 
         System.out.print(oracle.tally());
         assertThat(failures.size()).as("failures, which are printed above").isZero();
-        assertThat(oracle.tally().percentSharedByProxy())
-                .as("percent of routes shared by the PROXY hop")
-                .isGreaterThanOrEqualTo(95);
     }
 
     @Test

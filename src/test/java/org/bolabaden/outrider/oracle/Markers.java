@@ -9,22 +9,24 @@ import org.bolabaden.outrider.fleet.Visit;
 import org.bolabaden.outrider.fleet.Visitor;
 
 /**
- * A set-up with one open container on each node. It goes into the same files as a batch of set-ups, so a node that serves another
- * node's marker has heard of all that node's containers.
+ * A set-up with one open container on each node. It is deployed together with a batch of set-ups, so a node that serves another
+ * node's marker has heard of all that node's containers. A marker works only once Traefik has both its labels and its file.
  */
 record Markers(SetUp setUp) {
     private static final String CONTAINER = """
             nodes: [%d]
-            routers: {%s: {rule: 'Host(`%s`)', entryPoints: [websecure], tls: {}, priority: 500, service: %2$s}}
+            routers:
+              %s: {rule: 'Host(`%s`)', entryPoints: [websecure], tls: {}, priority: 500, service: %2$s, middlewares: [%s@file]}
             services: {%2$s: {loadBalancer: {servers: [{url: 'container://%2$s'}]}}}
             """;
 
     static Markers of(String id) {
         ObjectNode containers = Yaml.object();
+        containers.set(id + "-file", Yaml.read("middlewares: {%s: {headers: {frameDeny: true}}}", id));
         List<Probe> probes = new ArrayList<>();
         for (int node = 1; node <= 3; node++) {
             String host = id + (char) ('a' + node - 1) + ".example.org";
-            containers.set(id + "-c" + node, Yaml.read(CONTAINER, node, router(id, node), host));
+            containers.set(id + "-c" + node, Yaml.read(CONTAINER, node, router(id, node), host, id));
             // Every login and list of an entry point lets this one in.
             probes.add(new Probe(Source.CDN, Visit.of("https://" + host + "/").loggedIn()));
         }
@@ -35,10 +37,8 @@ record Markers(SetUp setUp) {
         return cdn.ask(host, visit(owner)).container().equals(router(setUp.id(), owner));
     }
 
-    boolean staysAwayFrom(int node, int owner, Discovered discovered) {
-        return discovered
-                .whyNotAt(node, setUp, router(setUp.id(), owner), visit(owner).host())
-                .isPresent();
+    boolean isRefusedBy(FleetNode node, int owner) {
+        return Discovered.at(node).refuses(visit(owner).host());
     }
 
     private Visit visit(int owner) {

@@ -3,6 +3,8 @@ package org.bolabaden.outrider.oracle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -48,21 +50,18 @@ final class Oracle {
     }
 
     private void run(Round round) {
+        Instant start = Instant.now();
         try (ComparedFleet compared = new ComparedFleet(directory, round.installation())) {
             List<Finding> all = new ArrayList<>();
             for (List<SetUp> batch : round.batches()) {
-                List<String> missing = compared.deploy(batch);
-                if (!missing.isEmpty()) {
-                    fail("-Doutrider.oracle.round=%s with %s: %s%n%s"
-                            .formatted(round, round.installation(), missing, compared.errors()));
-                }
-                List<Finding> findings = new Comparison(compared).findings(batch);
-                tally.add(round.installation(), batch, findings, compared.discovered());
-                all.addAll(findings);
+                all.addAll(judge(round, batch, compared));
             }
             System.out.printf(
-                    "oracle: round %s, %s: %d findings%n",
-                    round, round.installation().traits(), all.size());
+                    "oracle: round %s, %s: %d findings in %d s%n",
+                    round,
+                    round.installation().traits(),
+                    all.size(),
+                    Duration.between(start, Instant.now()).toSeconds());
             list(round, all);
             for (List<Finding> same : all.stream()
                     .collect(Collectors.groupingBy(Finding::symptom, TreeMap::new, Collectors.toList()))
@@ -72,6 +71,23 @@ final class Oracle {
         } catch (IOException | RuntimeException | AssertionError broken) {
             fail("-Doutrider.oracle.round=" + round + " did not come to its end: " + broken);
         }
+    }
+
+    private List<Finding> judge(Round round, List<SetUp> batch, ComparedFleet compared) {
+        List<String> missing = compared.deploy(batch);
+        Comparison comparison = new Comparison(compared);
+        // In a fleet that has not settled, hundreds of findings would bury the cause.
+        List<Finding> findings = missing.isEmpty() ? comparison.findings(batch) : List.of();
+        List<String> harm = compared.harm();
+        if (!harm.isEmpty()) {
+            fail("-Doutrider.oracle.round=%s with %s:%n%s"
+                    .formatted(round, round.installation(), String.join("\n", harm)));
+        }
+        if (!missing.isEmpty()) {
+            throw new AssertionError("%s: %s%n%s".formatted(round.installation(), missing, compared.errors()));
+        }
+        tally.add(round.installation(), batch, comparison.exchanges(), findings, harm.size());
+        return findings;
     }
 
     /** Writes all findings into a file, each under its set-up. */

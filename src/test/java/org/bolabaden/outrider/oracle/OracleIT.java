@@ -12,21 +12,22 @@ import org.junit.jupiter.api.io.TempDir;
 /** A few seeded rounds of the oracle; {@code ./verify --oracle} runs many. */
 @Tag(Artefact.BOTH)
 class OracleIT {
-    private static final String ROUNDS = "1002/3.6/PROXY/50, 1015/3.7/HEADERS/40, 1016/3.7/PROXY/40, 1013/3.6/MIXED/30";
+    private static final String ROUNDS =
+            "1014/3.7/PROXY/40/installer, 1015/3.7/HEADERS/25, 1016/3.6/PROXY/25, 1003/3.6/HAPROXY_DEAD/25/installer, 1013/3.6/MIXED/15";
     /** Where the native executable passes all rounds, {@code ./verify} gives the JVM build only the first. */
     private static final int MOST_ROUNDS = Integer.getInteger("outrider.oracle.rounds", Integer.MAX_VALUE);
 
     @Test
-    void noNodeIsEasierThanOneTraefikAndByTheProxyHopAllAnswerTheSame(@TempDir Path directory) {
+    void noNodeIsEasierThanOneTraefikNoneIsHarmedAndByTheProxyHopAllAnswerTheSame(@TempDir Path directory) {
         Oracle oracle = new Oracle(directory);
 
         List<String> failures =
                 oracle.run(Round.parseAll(ROUNDS).stream().limit(MOST_ROUNDS).toList());
 
         assertThat(failures).isEmpty();
-        // A fleet that shares nothing would pass both rules. The share of a single round depends on its entry points.
+        // Routes that the one Traefik does not serve would pass every rule, as after a mistake in their labels.
         assertThat(oracle.tally().percentSharedByProxy())
                 .as("%s", oracle.tally())
-                .isGreaterThan(MOST_ROUNDS == 1 ? 0 : 80);
+                .isGreaterThan(50);
     }
 }

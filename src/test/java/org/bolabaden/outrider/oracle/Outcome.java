@@ -3,8 +3,10 @@ package org.bolabaden.outrider.oracle;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.fleet.Answer;
+import org.bolabaden.outrider.fleet.Fleet;
 
 /**
  * What is compared of an answer.
@@ -18,21 +20,58 @@ record Outcome(int status, Map<String, String> details) {
     private static final List<String> CLIENT =
             List.of("x-forwarded-for", "x-real-ip", "x-forwarded-proto", "x-forwarded-host");
 
+    /** The headers with odd names or values begin so. */
+    private static final Pattern NOTE = Pattern.compile("(?m)^(x.note[^=\n]*)=([^\n]*)");
+
     static Outcome of(Answer answer) {
         Map<String, String> details = new TreeMap<>();
         if (answer.reachedContainer()) {
             Stream.concat(ROUTE.stream(), CLIENT.stream()).forEach(name -> details.put(name, answer.seen(name)));
+            NOTE.matcher(answer.body())
+                    .results()
+                    .forEach(note -> details.put(note.group(1), "'" + note.group(2) + "'"));
             // Without passHostHeader it is the container's own address, which each host chooses.
             details.put("host", answer.seen("host").replaceFirst("^172\\.18\\..*", "its own address"));
         }
-        details.put("location", answer.headers().getOrDefault("location", ""));
+        details.put("location", asPassedOn(answer.headers().getOrDefault("location", "")));
         details.values().removeIf(String::isEmpty);
         return new Outcome(answer.status() == 418 ? 404 : answer.status(), details);
+    }
+
+    /**
+     * Traefik builds a redirect from the request as it came, but passes a request on with {@code &} for a semicolon in the query, and
+     * with a {@code #} in the path encoded. So the owner's redirect has that spelling, as every application gets it.
+     */
+    private static String asPassedOn(String location) {
+        String[] parts = location.split("\\?", 2);
+        return parts[0].replace("#", "%23") + (parts.length == 1 ? "" : "?" + parts[1].replace(';', '&'));
     }
 
     /** Whether a container or Traefik's API did what was asked. */
     boolean isServed() {
         return status / 100 == 2;
+    }
+
+    String container() {
+        return details.getOrDefault("container", "");
+    }
+
+    boolean showsAStranger() {
+        return !client().isEmpty() && !showsAPrivateUser();
+    }
+
+    boolean showsAPrivateUser() {
+        return client().matches("(10|127|192\\.168|172\\.18)\\..*");
+    }
+
+    /** The client of an application that trusts the nodes: the last other address in X-Forwarded-For, or else a node's. */
+    private String client() {
+        List<String> addresses =
+                List.of(details.getOrDefault("x-forwarded-for", "").split(", *"));
+        return addresses.reversed().stream()
+                .filter(address -> !List.of(Fleet.NODE_ADDRESSES.split(", ")).contains(address))
+                .findFirst()
+                .orElse(addresses.getLast());
     }
 
     @Override

@@ -1,54 +1,23 @@
 package org.bolabaden.outrider.oracle;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.fleet.FleetNode;
-import org.bolabaden.outrider.fleet.PassedSites;
 import org.bolabaden.outrider.fleet.Source;
 import org.bolabaden.outrider.fleet.Visit;
 
 /**
  * Draws set-ups whose names other nodes can only pass through: TCP routers, and hosts that ask for a client certificate. Each host is one
- * container's, on one node or on two. A container has its TCP labels under {@code tcp}, and its servers are {@code tcp://NAME} or
- * {@code tls://NAME}.
+ * container's, on one node or on two.
  */
 record PassedSetUps(Dice dice, Installation installation) {
     /** So many of a hundred set-ups are of this kind; the property changes that. */
     private static final int PERCENT = Integer.getInteger("outrider.oracle.passed", 20);
 
-    private static final Pattern SERVER = Pattern.compile("(tcp|tls)://([\\w-]+)");
-    private static final List<String> SECTIONS = List.of("routers", "middlewares", "services");
-
     /** That set-up, or now and then one of this kind in its place. */
     SetUp orInsteadOf(SetUp other) {
         return dice.chance(PERCENT) ? draw(other.id()) : other;
-    }
-
-    /** Adds the container's TCP labels to the host's file. */
-    static void addLabels(JsonNode container, FleetNode host, ObjectNode file) {
-        String labels = SERVER.matcher(container.path("tcp").toString())
-                .replaceAll(server -> PassedSites.address(
-                        host, server.group(2), server.group(1).equals("tls")));
-        SECTIONS.stream()
-                .filter(container.path("tcp")::has)
-                .forEach(section -> file.withObject("/tcp/" + section)
-                        .setAll((ObjectNode) Yaml.read("%s", labels).get(section)));
-    }
-
-    /**
-     * Whether the node says that it does not pass the host through, for one of the two causes that an installation can have: the first
-     * node's address leads to its internal entry point, or a wildcard router takes the connections. Any other reason has to go away.
-     */
-    static boolean isAnnounced(Finding finding, Installation installation, Discovered now) {
-        String reason =
-                now.whyNotPassed(finding.node(), finding.probe().visit().host()).orElse("");
-        return (installation.has(Trait.INTERNAL_AT_443)
-                        && reason.contains("not proven that " + now.names().getFirst()))
-                || (installation.has(Trait.WILDCARD_HOST) && reason.contains("wildcard-host@file takes the same name"));
     }
 
     private SetUp draw(String id) {

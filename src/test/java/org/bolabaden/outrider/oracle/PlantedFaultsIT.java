@@ -39,9 +39,8 @@ class PlantedFaultsIT {
             assertThat(new Comparison(compared).findings(setUps))
                     .as("before any fault")
                     .isEmpty();
-            Discovered last = compared.discovered();
             compared.fleet().nodes().forEach(node -> node.outrider().kill());
-            Comparison comparison = new Comparison(compared, () -> last, Duration.ZERO);
+            Comparison comparison = new Comparison(compared, Duration.ZERO);
 
             for (PlantedFault fault : PlantedFault.of(round.hop())) {
                 Map<Path, String> rendered = renderedFiles(compared.fleet());

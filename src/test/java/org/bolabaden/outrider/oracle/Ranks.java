@@ -39,7 +39,7 @@ record Ranks(Dice dice, Installation installation) {
                 id,
                 host,
                 dice.pick(List.of(1, 1, 1, 2, -1)),
-                dice.pick("noop@internal", "fallback"),
+                dice.pick("noop@internal", "fallback@file"),
                 installation.has(Trait.OLD_RULE_SYNTAX) ? ", ruleSyntax: v3" : "");
     }
 }

@@ -54,7 +54,7 @@ final class ReferenceMiddlewares {
             depth: [1, 2]
             digestAuth.users: [['ann:traefik:a2688e031edb4be6a3797f3882655c05']]
             encodings: [[gzip]]
-            errors.service: [errors]
+            errors.service: [errors@file]
             errors.status: [['401-403']]
             excludedContentTypes: [[image/png]]
             excludedIPs: [[198.51.100.200], [10.99.0.0/24], [10.99.0.11, 10.99.0.12, 10.99.0.13]]

@@ -16,27 +16,34 @@ final class RouterLog {
     /** The header by which a request is found in the log. */
     static final String HEADER = "X-Request-Number";
 
-    static final String SETTINGS = """
-            accessLog:
-              filePath: access.log
-              format: json
-              addInternals: true
-              fields: {defaultMode: drop, names: {RouterName: keep}, headers: {names: {%s: keep}}}
-            """.formatted(HEADER);
-
     private static final Pattern NUMBER = Pattern.compile("\"request_" + HEADER + "\":\"(\\d+)\"");
     private static final Pattern ROUTER = Pattern.compile("s\\d{5}-r\\d\\d(-http)?");
 
+    private final String pathOfTraefik;
     private final Path file;
     private final Map<Integer, String> routers = new HashMap<>();
     private long read;
 
     RouterLog(FleetNode host) {
-        file = host.directory().resolve("access.log");
+        pathOfTraefik = host.isInstalled() ? "/var/lib/traefik/access.log" : "access.log";
+        file = host.isInstalled()
+                ? host.installed().pathOf("traefik", pathOfTraefik)
+                : host.directory().resolve(pathOfTraefik);
+    }
+
+    /** What Traefik's static configuration needs for this log. */
+    String settings() {
+        return """
+                accessLog:
+                  filePath: %s
+                  format: json
+                  addInternals: true
+                  fields: {defaultMode: drop, names: {RouterName: keep}, headers: {names: {%s: keep}}}
+                """.formatted(pathOfTraefik, HEADER);
     }
 
     /** The name of a set-up's router within a name that Traefik gave it; of a child router, the parent's. Else empty. */
-    static String routerIn(String text) {
+    private static String routerIn(String text) {
         return ROUTER.matcher(text)
                 .results()
                 .map(MatchResult::group)

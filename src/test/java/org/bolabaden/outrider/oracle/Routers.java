@@ -98,6 +98,11 @@ final class Routers {
         }
         String entryPoints =
                 dice.pick("websecure", "websecure", "websecure", "websecure", "", "", "web", "web, websecure");
+        boolean byDefault = installation.has(Trait.DEFAULT_ENTRY_POINT);
+        // One router with TLS at the mail port would silence the mail server, with or without Outrider.
+        if (entryPoints.isEmpty() && installation.has(Trait.FURTHER_ENTRY_POINTS) && !byDefault) {
+            entryPoints = "web, websecure";
+        }
         if (!entryPoints.isEmpty()) {
             router.set("entryPoints", Yaml.read("[%s]", entryPoints));
         }
@@ -107,10 +112,18 @@ final class Routers {
         if (dice.chance(installation.givesTlsToRouters() ? 45 : 92)) {
             router.set("tls", Yaml.read(dice.chance(12) ? "{options: modern@file}" : "{}"));
         }
-        return router.has("tls") || installation.givesTlsToRouters() ? example : plain(example);
+        if (router.has("tls") || installation.givesTlsToRouters()) {
+            return example;
+        }
+        boolean onlyAt443 = entryPoints.equals("websecure") || (entryPoints.isEmpty() && byDefault);
+        return plain(example, onlyAt443 ? 443 : 80);
     }
 
     static Visit plain(Visit visit) {
-        return new Visit(visit.method(), false, visit.host(), 80, visit.path(), visit.headers());
+        return plain(visit, 80);
+    }
+
+    private static Visit plain(Visit visit, int port) {
+        return new Visit(visit.method(), false, visit.host(), port, visit.path(), visit.headers());
     }
 }

@@ -1,48 +1,26 @@
 package org.bolabaden.outrider.oracle;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.bolabaden.outrider.fleet.FleetNode;
 
 /**
  * A few containers that belong together, and the requests to try on them.
  *
  * @param id such as s00017; all its host names, routers, services and middlewares begin with it, so a fleet can have many set-ups
  * @param containers by name: {@code nodes} (numbers; without it, every node) and Traefik's {@code routers}, {@code middlewares} and
- *     {@code services}. A server's URL is {@code container://NAME}
+ *     {@code services}. Those for TCP stand under {@code tcp}. {@link Labels} says how a server is written
  */
 record SetUp(String id, JsonNode containers, List<Probe> probes) {
-    private static final List<String> SECTIONS = List.of("routers", "middlewares", "services");
-    private static final Pattern SERVER = Pattern.compile("container://([\\w-]+)");
-
     /** All have one length: a rule's length is its default priority. */
     static String id(int number) {
         return "s%05d".formatted(number);
-    }
-
-    /** The file of labels for that host, with those containers of the set-ups that it runs. */
-    static String labels(List<SetUp> setUps, FleetNode host, Predicate<JsonNode> runs) {
-        ObjectNode file = Yaml.object();
-        setUps.stream()
-                .flatMap(setUp -> setUp.containers.valueStream())
-                .filter(runs)
-                .forEach(container -> SECTIONS.stream()
-                        .filter(container::has)
-                        .forEach(section ->
-                                file.withObject("/http/" + section).setAll((ObjectNode) container.get(section))));
-        setUps.stream()
-                .flatMap(setUp -> setUp.containers.valueStream())
-                .filter(runs)
-                .forEach(container -> PassedSetUps.addLabels(container, host, file));
-        return SERVER.matcher(Yaml.write(file)).replaceAll(server -> host.container(server.group(1)));
     }
 
     static boolean runsOn(JsonNode container, int node) {
@@ -51,20 +29,54 @@ record SetUp(String id, JsonNode containers, List<Probe> probes) {
 
     /** The numbers of the nodes that have that router. */
     List<Integer> owners(String router) {
+        return nodesWith(container -> container.path("routers").has(router)
+                || container.at("/tcp/routers").has(router));
+    }
+
+    /** The numbers of the nodes with a container that names the host, unless all nodes have that container. */
+    List<Integer> nodesNaming(String host) {
+        return nodesWith(
+                container -> container.has("nodes") && container.toString().contains("`" + host + "`"));
+    }
+
+    private List<Integer> nodesWith(Predicate<JsonNode> wanted) {
         return IntStream.rangeClosed(1, 3)
-                .filter(node -> containers
-                        .valueStream()
-                        .anyMatch(container -> container.path("routers").has(router) && runsOn(container, node)))
+                .filter(node -> containers.valueStream().filter(wanted).anyMatch(container -> runsOn(container, node)))
                 .boxed()
                 .toList();
     }
 
-    /** The routers that name a host, and that some node lacks. */
+    /** The router of that name, or a missing node. */
+    JsonNode router(String name) {
+        return containers.findValues("routers").stream()
+                .filter(routers -> routers.has(name))
+                .map(routers -> routers.get(name))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    boolean hasTcpRouter(String name) {
+        return containers
+                .valueStream()
+                .anyMatch(container -> container.at("/tcp/routers").has(name));
+    }
+
+    /** Whether an HTTP router for that host asks for a client certificate. */
+    boolean asksForCertificate(String host) {
+        return containers
+                .valueStream()
+                .flatMap(container -> container.path("routers").valueStream())
+                .anyMatch(router -> router.path("rule").asText().contains("`" + host + "`")
+                        && router.at("/tls/options").asText().equals("visitors@file"));
+    }
+
+    /** The routers for HTTP and TCP that name a host, and that some node lacks. */
     List<String> routes() {
         return containers
                 .valueStream()
                 .filter(container -> container.has("nodes"))
-                .flatMap(container -> container.path("routers").propertyStream())
+                .flatMap(container -> container.findValues("routers").stream())
+                .flatMap(JsonNode::propertyStream)
                 .filter(router -> !router.getValue().has("parentRefs"))
                 .map(Map.Entry::getKey)
                 .toList();

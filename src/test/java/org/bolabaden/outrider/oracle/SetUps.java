@@ -23,10 +23,27 @@ final class SetUps {
     }
 
     SetUp next(String id) {
-        return Stream.generate(() -> draw(id))
+        return Stream.generate(() -> dice.chance(2) ? underANodesName(id) : draw(id))
                 .filter(setUp -> !Ties.areIn(setUp, installation))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private SetUp underANodesName(String id) {
+        int node = installation.has(Trait.INTERNAL_AT_443) ? 1 : dice.between(1, 3);
+        List<String> hosts = List.of(id + "a" + ComparedFleet.domainOf(node));
+        ObjectNode containers = Yaml.object();
+        ObjectNode container = containers.putObject(id + "-c1");
+        List<Visit> examples = routers.add(id + "-r11", Rule.ofHosts(dice, hosts, isOld()), container);
+        container.putArray("nodes").add(node);
+        return new SetUp(id, containers, around(examples, hosts));
+    }
+
+    private List<Probe> around(List<Visit> examples, List<String> hosts) {
+        return examples.stream()
+                .flatMap(example -> probes.around(example, hosts).stream())
+                .distinct()
+                .toList();
     }
 
     private SetUp draw(String id) {
@@ -50,11 +67,7 @@ final class SetUps {
             examples.addAll(routers.add(id + "-r00", dice.chance(50) ? pattern.narrowed(dice) : pattern, everywhere));
         }
         new Ranks(dice, installation).change(id, hosts, containers);
-        List<Probe> asked = examples.stream()
-                .flatMap(example -> probes.around(example, hosts).stream())
-                .distinct()
-                .toList();
-        return new SetUp(id, containers, asked);
+        return new SetUp(id, containers, around(examples, hosts));
     }
 
     /** The first router of a host mostly takes all of it, and the next ones a part. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the oracle's reports rest on: a round can be repeated, a trial can be read back, and shrinking leaves files that Traefik takes. */
 @Tag("slow")
 class SetUpsTest {
-    private final Round round = new Round(7, "3.6", Hop.PROXY, 50);
+    private final Round round = new Round(7, "3.6", Hop.PROXY, 50, true);
 
     @Test
     void theTextOfARoundGivesTheSameSetUpsAgain() {
@@ -30,12 +30,17 @@ class SetUpsTest {
     }
 
     @Test
-    void theLongRunHasEveryLineWithEveryHop() {
-        List<Round> rounds = Round.spread(1, 2000);
+    void theLongRunHasEveryLineWithEveryHopAndHalfOfItsSetUpsOnTheInstallersFiles() {
+        List<Round> rounds = Round.spread(1, 2000, Round.LINES);
 
         assertThat(rounds.stream().mapToInt(Round::setUps).sum()).isEqualTo(2000);
         assertThat(rounds.stream().map(one -> one.line() + one.hop()).distinct())
-                .hasSize(9);
+                .hasSize(12);
+        assertThat(rounds.stream()
+                        .filter(Round::installer)
+                        .mapToInt(Round::setUps)
+                        .sum())
+                .isEqualTo(1000);
     }
 
     @Test

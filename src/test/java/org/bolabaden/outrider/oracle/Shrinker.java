@@ -71,6 +71,6 @@ final class Shrinker {
 
     private List<Finding> run(List<SetUp> batch) {
         compared.deploy(batch);
-        return new Comparison(compared, compared::discovered, STABLE).findings(batch);
+        return new Comparison(compared, STABLE).findings(batch);
     }
 }

@@ -18,13 +18,28 @@ import org.bolabaden.outrider.fleet.Source;
  */
 record StaticConfiguration(Installation installation, int number, FleetNode host) {
     void apply(String moreSettings) {
+        host.traefik().line(installation.line());
+        if (has(Trait.INSTALLER)) {
+            addToTheInstallers(moreSettings);
+        } else {
+            generate(moreSettings);
+        }
+    }
+
+    private void addToTheInstallers(String moreSettings) {
+        if (has(Trait.FURTHER_ENTRY_POINTS)) {
+            host.installed().traefikYml().add("entryPoints: {%s}".formatted(String.join(", ", furtherEntryPoints())));
+        }
+        if (!moreSettings.isEmpty()) {
+            host.installed().traefikYml().add(moreSettings);
+        }
+    }
+
+    private void generate(String moreSettings) {
         if (has(Trait.PLUGIN)) {
             BanPlugin.installOn(host);
         }
-        host.traefik()
-                .line(installation.line())
-                .entryPoints(entryPoints().toArray(String[]::new))
-                .settings(settings() + moreSettings);
+        host.traefik().entryPoints(entryPoints().toArray(String[]::new)).settings(settings() + moreSettings);
     }
 
     private List<String> entryPoints() {
@@ -35,7 +50,16 @@ record StaticConfiguration(Installation installation, int number, FleetNode host
         if (twoAt443 || has(Trait.INTERNAL_PORT)) {
             all.add(entryPoint("internal", host.privateAddress() + (twoAt443 ? ":443" : ":8443"), Yaml.object()));
         }
+        all.addAll(furtherEntryPoints());
         return all;
+    }
+
+    private List<String> furtherEntryPoints() {
+        return has(Trait.FURTHER_ENTRY_POINTS)
+                ? OwnContainers.FURTHER_ENTRY_POINTS.entrySet().stream()
+                        .map(one -> "%s: {address: '%s'}".formatted(one.getKey(), one.getValue()))
+                        .toList()
+                : List.of();
     }
 
     private ObjectNode web() {

@@ -1,91 +1,118 @@
 package org.bolabaden.outrider.oracle;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** The figures of a run, for each line of Traefik and hop. */
+/** The figures of a run, for each hop, kind of installation and line of Traefik. */
 final class Tally {
-    private record Row(int setUps, int requests, long easier, long different, int routes, int shared) {
+    private static final String SHARED = "every node serves it";
+    private static final String UNREACHED =
+            "the one Traefik gives it no request: another entry point, a redirection, a higher router or a mistake";
+    private static final String UNEXCUSED = "it stays at home without an excuse";
+
+    private record Row(int setUps, int requests, long easier, long harm, long different, int routes, int shared) {
         Row plus(Row other) {
             return new Row(
                     setUps + other.setUps,
                     requests + other.requests,
                     easier + other.easier,
+                    harm + other.harm,
                     different + other.different,
                     routes + other.routes,
                     shared + other.shared);
         }
-
-        double percentShared() {
-            return 100.0 * shared / Math.max(1, routes);
-        }
     }
 
-    private record Key(Hop hop, String line) {}
+    private record Key(Hop hop, String files, String line) {}
 
-    private static final Row NOTHING = new Row(0, 0, 0, 0, 0, 0);
+    private static final Row NOTHING = new Row(0, 0, 0, 0, 0, 0, 0);
 
-    private final Map<Key, Row> rows =
-            new TreeMap<>(Comparator.comparing(Key::hop).thenComparing(Key::line));
-    private final Map<String, Integer> reasons = new TreeMap<>();
+    private final Map<Key, Row> rows = new TreeMap<>(
+            Comparator.comparing(Key::hop).thenComparing(Key::files).thenComparing(Key::line));
+    private final Map<String, Integer> byProxy = new TreeMap<>();
 
-    synchronized void add(Installation installation, List<SetUp> batch, List<Finding> findings, Discovered discovered) {
-        List<Optional<String>> routes = batch.stream()
-                .flatMap(setUp -> setUp.routes().stream().map(router -> discovered.whyNotShared(setUp, router)))
+    /** Adds a batch. {@code harmed} is the number of answers that {@link HarmJudge} has found changed. */
+    synchronized void add(
+            Installation installation,
+            List<SetUp> batch,
+            List<Exchange> exchanges,
+            List<Finding> findings,
+            int harmed) {
+        Map<String, List<Exchange>> byRouter = exchanges.stream().collect(Collectors.groupingBy(Exchange::router));
+        List<String> routes = batch.stream()
+                .flatMap(setUp -> setUp.routes().stream())
+                .map(router -> resultOf(installation, byRouter.getOrDefault(router, List.of())))
                 .toList();
-        long easier = findings.stream()
-                .filter(finding -> finding.kind() == Finding.Kind.EASIER)
-                .count();
-        int requests =
-                batch.stream().mapToInt(setUp -> setUp.probes().size() * 4).sum();
-        int shared = (int) routes.stream().filter(Optional::isEmpty).count();
-        Row row = new Row(batch.size(), requests, easier, findings.size() - easier, routes.size(), shared);
-        rows.merge(new Key(installation.hop(), installation.line()), row, Row::plus);
+        Row row = new Row(
+                batch.size(),
+                batch.stream().mapToInt(setUp -> setUp.probes().size() * 4).sum(),
+                count(findings, Finding.Kind.EASIER),
+                count(findings, Finding.Kind.HARM) + harmed,
+                count(findings, Finding.Kind.DIFFERENT),
+                routes.size(),
+                Collections.frequency(routes, SHARED));
+        String files = installation.has(Trait.INSTALLER) ? "installer" : "generated";
+        rows.merge(new Key(installation.hop(), files, installation.line()), row, Row::plus);
         if (installation.hop() == Hop.PROXY) {
-            routes.stream()
-                    .flatMap(Optional::stream)
-                    .forEach(reason -> reasons.merge(reason.replaceAll("s\\d{5}[\\w.@-]*", "NAME"), 1, Integer::sum));
+            routes.forEach(result -> byProxy.merge(result, 1, Integer::sum));
         }
     }
 
-    synchronized double percentSharedByProxy() {
-        return total(key -> key.hop == Hop.PROXY).percentShared();
+    /** What became of a route, by the requests that the one Traefik gave to it. */
+    private static String resultOf(Installation installation, List<Exchange> exchanges) {
+        if (exchanges.isEmpty()) {
+            return UNREACHED;
+        }
+        if (exchanges.stream().anyMatch(one -> Finding.of(installation, one).isPresent())) {
+            return UNEXCUSED;
+        }
+        return exchanges.stream()
+                .filter(one -> !one.endsAlike())
+                .flatMap(one -> Excuse.of(installation, one).stream())
+                .min(Comparator.naturalOrder())
+                .map(Excuse::text)
+                .orElse(SHARED);
     }
 
-    private Row total(Predicate<Key> which) {
-        return rows.keySet().stream().filter(which).map(rows::get).reduce(NOTHING, Row::plus);
+    private static long count(List<Finding> findings, Finding.Kind kind) {
+        return findings.stream().filter(finding -> finding.kind() == kind).count();
+    }
+
+    /** The share of all routes in fleets with the PROXY hop that every node was seen to serve. */
+    synchronized double percentSharedByProxy() {
+        int all = byProxy.values().stream().mapToInt(Integer::intValue).sum();
+        return 100.0 * byProxy.getOrDefault(SHARED, 0) / Math.max(1, all);
     }
 
     @Override
     public synchronized String toString() {
-        StringBuilder table =
-                new StringBuilder("hop      Traefik  set-ups  requests  easier  different  routes   shared\n");
-        rows.forEach((key, row) -> table.append(line(key.hop.name(), key.line, row, key.hop == Hop.PROXY)));
-        table.append(line("PROXY", "all", total(key -> key.hop == Hop.PROXY), true));
-        table.append(line("all", "all", total(_ -> true), true));
-        table.append("Routes that are not shared by the PROXY hop:\n");
-        reasons.entrySet().stream()
+        StringBuilder table = new StringBuilder(
+                "hop           files      Traefik  set-ups  requests  easier  harm  different  routes  shared\n");
+        rows.forEach((key, row) -> table.append(line(key.hop.name(), key.files, key.line, row)));
+        table.append(line("all", "", "", rows.values().stream().reduce(NOTHING, Row::plus)));
+        table.append("The routes of the fleets with the PROXY hop:\n");
+        byProxy.entrySet().stream()
                 .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
-                .forEach(reason -> table.append("%6d  %s\n".formatted(reason.getValue(), reason.getKey())));
+                .forEach(result -> table.append("%6d  %s\n".formatted(result.getValue(), result.getKey())));
         return table.toString();
     }
 
-    private static String line(String hop, String line, Row row, boolean comparesAll) {
-        return String.format(
-                Locale.ROOT,
-                "%-8s %-7s %8d %9d %7d %10s %7d %6.1f %%\n",
-                hop,
-                line,
-                row.setUps,
-                row.requests,
-                row.easier,
-                comparesAll ? row.different : "-",
-                row.routes,
-                row.percentShared());
+    private static String line(String hop, String files, String line, Row row) {
+        return "%-13s %-10s %-7s %8d %9d %7d %5d %10d %7d %7d\n"
+                .formatted(
+                        hop,
+                        files,
+                        line,
+                        row.setUps,
+                        row.requests,
+                        row.easier,
+                        row.harm,
+                        row.different,
+                        row.routes,
+                        row.shared);
     }
 }

@@ -26,9 +26,19 @@ final class Ties {
                 .map(Map.Entry::getValue)
                 .toList();
         return routers.stream().map(Ties::priority).anyMatch(SharedFile.priorities(installation)::contains)
+                || (installation.has(Trait.INSTALLER) && tiesWithRedirection(setUp))
                 || IntStream.range(0, routers.size())
                         .anyMatch(index ->
                                 routers.subList(0, index).stream().anyMatch(other -> tie(routers.get(index), other)));
+    }
+
+    /** The installer's redirection to HTTPS has priority 1. */
+    private static boolean tiesWithRedirection(SetUp setUp) {
+        return setUp.containers()
+                .valueStream()
+                .flatMap(container -> container.path("routers").valueStream())
+                .anyMatch(router -> priority(router) == 1
+                        && router.path("entryPoints").toString().contains("\"web\""));
     }
 
     private static boolean tie(JsonNode one, JsonNode other) {

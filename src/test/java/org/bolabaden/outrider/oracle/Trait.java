@@ -37,7 +37,13 @@ enum Trait {
     /** The catch-all, if there is one, is written {@code PathPrefix(`/`)} and has priority 1. */
     LOW_CATCH_ALL(50),
     /** Some set-ups have a catch-all on each node that names one of their hosts too. */
-    CATCH_ALLS_THAT_NAME_A_HOST(45);
+    CATCH_ALLS_THAT_NAME_A_HOST(45),
+    /** Entry points for mail, a database, a broker, UDP and more plain HTTP. Routers that would listen there too name their own. */
+    FURTHER_ENTRY_POINTS(50),
+    /** Each node has middlewares, a router, a service and a transport that are named like Outrider's. */
+    NAMES_LIKE_OURS(50),
+    /** The nodes run the installer's files, and Traefik reads labels from Docker. A round says so; it is never drawn. */
+    INSTALLER(0);
 
     private final int percent;
 

@@ -1,0 +1,32 @@
+package org.bolabaden.outrider.oracle;
+
+import java.util.List;
+
+/**
+ * One request, with the answers of the one Traefik and of one node.
+ *
+ * @param router the set-up's router that took the request on the one Traefik; empty if another one did, or none
+ * @param node its number
+ */
+record Exchange(SetUp setUp, Probe probe, String router, int node, Outcome expected, Outcome seen) {
+    /** Whether the node itself has the router that takes the request. */
+    boolean isAtOwner() {
+        return setUp.owners(router).contains(node);
+    }
+
+    /** The nodes that have the request's router. If no router of the set-up takes it, those with a container for its host. */
+    List<Integer> owners() {
+        return router.isEmpty() ? setUp.nodesNaming(probe.visit().host()) : setUp.owners(router);
+    }
+
+    /** Whether the same container answered with the same status, whatever it was told of the visitor. */
+    boolean endsAlike() {
+        return seen.status() == expected.status() && seen.container().equals(expected.container());
+    }
+
+    @Override
+    public String toString() {
+        return "%s%n  one Traefik: %s%s%n  node %d:      %s"
+                .formatted(probe, expected, router.isEmpty() ? "" : " by " + router, node, seen);
+    }
+}

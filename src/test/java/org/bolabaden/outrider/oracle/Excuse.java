@@ -1,0 +1,60 @@
+package org.bolabaden.outrider.oracle;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.bolabaden.outrider.fleet.Visit;
+
+/**
+ * Why a node may answer a request otherwise than the one Traefik. Each excuse follows from the generated installation and set-up, and
+ * from the router that the one Traefik chose. Outrider is not asked.
+ */
+enum Excuse {
+    DASHBOARD("it leads to Traefik's dashboard"),
+    NAME_OF_A_NODE("its host has the name of its node"),
+    PLAIN_HTTP_AT_443("it takes plain HTTP at the port of HTTPS"),
+    HOP_BY_HEADERS("a node is not set up for the PROXY hop to its owner, or its HAProxy is dead"),
+    /**
+     * A limit of Traefik 3.7: it gives a connection to any HTTP router for its name before it looks at TCP routers. So a node with a
+     * wildcard router cannot pass the connection through, and cannot show the visitor's certificate to the owner either.
+     */
+    CERTIFICATE_UNDER_A_WILDCARD("it asks for a client certificate, and each node has a wildcard router for its host");
+
+    private final String text;
+
+    Excuse(String text) {
+        this.text = text;
+    }
+
+    /** Empty if the node has to answer as the one Traefik does. */
+    static Optional<Excuse> of(Installation installation, Exchange exchange) {
+        return exchange.isAtOwner()
+                ? Optional.empty()
+                : Stream.of(values())
+                        .filter(excuse -> excuse.holds(installation, exchange))
+                        .findFirst();
+    }
+
+    private boolean holds(Installation installation, Exchange exchange) {
+        Visit visit = exchange.probe().visit();
+        SetUp setUp = exchange.setUp();
+        List<Integer> others = exchange.owners().stream()
+                .filter(owner -> owner != exchange.node())
+                .toList();
+        return switch (this) {
+            case DASHBOARD ->
+                setUp.router(exchange.router()).path("service").asText().equals("api@internal");
+            case NAME_OF_A_NODE ->
+                others.stream().anyMatch(owner -> visit.host().endsWith(ComparedFleet.domainOf(owner)));
+            case PLAIN_HTTP_AT_443 -> !exchange.router().isEmpty() && !visit.tls() && visit.port() == 443;
+            case HOP_BY_HEADERS ->
+                others.stream().anyMatch(owner -> !installation.hasProxyHop(exchange.node(), owner, visit.tls()));
+            case CERTIFICATE_UNDER_A_WILDCARD ->
+                installation.has(Trait.WILDCARD_HOST) && !others.isEmpty() && setUp.asksForCertificate(visit.host());
+        };
+    }
+
+    String text() {
+        return text;
+    }
+}

@@ -1,0 +1,82 @@
+package org.bolabaden.outrider.oracle;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.bolabaden.outrider.fleet.BareProtocols;
+import org.bolabaden.outrider.fleet.Fleet;
+import org.bolabaden.outrider.fleet.FleetNode;
+import org.bolabaden.outrider.fleet.Visitor;
+
+/** Asks each node for its {@link OwnContainers} before Outrider starts, and later expects the same answers. */
+final class HarmJudge implements AutoCloseable {
+    private static final String DATAGRAM = "are you there";
+
+    private final Fleet fleet;
+    private final Installation installation;
+    private final BareProtocols bare;
+    private final Map<Question, String> before = new LinkedHashMap<>();
+
+    private record Question(String text, Supplier<String> answer) {}
+
+    HarmJudge(Fleet fleet, Installation installation) throws IOException {
+        this.fleet = fleet;
+        this.installation = installation;
+        bare = new BareProtocols(fleet);
+    }
+
+    /** Notes the answers of Traefiks that have read all their containers. A container that does not answer now could show no harm. */
+    void noteAnswers() {
+        for (int number = 1; number <= fleet.nodes().size(); number++) {
+            FleetNode node = fleet.node(number);
+            for (Probe probe : new OwnContainers(installation, number).probes()) {
+                note(node + ": " + probe, () -> ask(node, probe), answer -> !answer.matches("(0|404|5\\d\\d)\\b.*"));
+            }
+            if (installation.has(Trait.FURTHER_ENTRY_POINTS)) {
+                note(
+                        node + ": the mail server's greeting",
+                        () -> bare.greetingAt(node, OwnContainers.MAIL),
+                        BareProtocols.GREETING::equals);
+                note(node + ": UDP", () -> bare.echoAt(node, OwnContainers.UDP, DATAGRAM), DATAGRAM::equals);
+            }
+        }
+    }
+
+    private void note(String text, Supplier<String> question, Predicate<String> works) {
+        String answer = question.get();
+        if (!works.test(answer)) {
+            throw new AssertionError("without Outrider, %s gets %s".formatted(text, answer));
+        }
+        before.put(new Question(text, question), answer);
+    }
+
+    /** A text for each answer that has changed. A busy machine can lose an answer, so a changed one is asked for twice. */
+    List<String> harm() {
+        return before.keySet().stream()
+                .flatMap(question -> change(question).flatMap(_ -> change(question)).stream())
+                .toList();
+    }
+
+    private Optional<String> change(Question question) {
+        String now = question.answer.get();
+        return now.equals(before.get(question))
+                ? Optional.empty()
+                : Optional.of("HARM: %s%n  before Outrider: %s%n  now:             %s"
+                        .formatted(question.text, before.get(question), now));
+    }
+
+    private String ask(FleetNode node, Probe probe) {
+        try (Visitor visitor = fleet.newVisitor(probe.source())) {
+            return Outcome.of(visitor.ask(node, probe.visit())).toString();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        bare.close();
+    }
+}
