@@ -17,8 +17,8 @@ record Round(long seed, String line, Hop hop, int setUps, boolean installer) {
     /** The lengths of these two have no common divisor with the number of lines, so each hop meets each line. */
     private static final List<Hop> INSTALLERS_HOPS = List.of(Hop.PROXY, Hop.HAPROXY_DEAD, Hop.PROXY, Hop.PROXY);
 
-    private static final List<Hop> OTHER_HOPS = List.of(
-            Hop.PROXY, Hop.HEADERS, Hop.MIXED, Hop.PROXY, Hop.HAPROXY_DEAD, Hop.HEADERS, Hop.PROXY, Hop.HEADERS);
+    private static final List<Hop> OTHER_HOPS =
+            List.of(Hop.PROXY, Hop.HEADERS, Hop.MIXED, Hop.PROXY, Hop.HAPROXY_DEAD, Hop.HEADERS, Hop.PROXY);
 
     /**
      * Fleets for that many set-ups, over those lines and all hops. Some get fewer than 100 host names at once, and some more. Half of
