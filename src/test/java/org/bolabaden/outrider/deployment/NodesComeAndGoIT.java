@@ -50,7 +50,7 @@ class NodesComeAndGoIT {
                 """);
 
         assertThat(first.sh("/run/checkout/helm-free-deploy/upgrade.sh --anyway"))
-                .contains("replace traefik", "is up to date");
+                .contains("replace haproxy traefik", "is up to date");
 
         assertThat(whatNamesTheNodes(first).getLast())
                 .containsPattern("forwardedHeaders:\\s+trustedIPs:\\s+- \"10.99.0.11\".*\\s+- 198.51.100.200");

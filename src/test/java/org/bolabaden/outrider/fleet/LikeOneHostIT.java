@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Over the PROXY hop a visitor gets at every node what he gets at the owner, and the application sees the same request. */
 class LikeOneHostIT {
-    private static final String KEYS =
-            NodeTraefik.TRUSTS_PROXY + ", forwardedHeaders: {trustedIPs: [127.0.0.1, " + Source.CDN.address() + "]}";
+    private static final String KEYS = NodeTraefik.TRUSTS_PROXY + ", forwardedHeaders: {trustedIPs: [127.0.0.1, "
+            + Source.CDN.address() + ", " + Fleet.NODE_ADDRESSES + "]}";
     private static final String PLAIN = "http://blog.example.org/";
 
     @TempDir
