@@ -26,7 +26,11 @@ record Finding(Kind kind, Exchange exchange) {
         Outcome expected = exchange.expected();
         Outcome seen = exchange.seen();
         boolean looksPrivate = installation.owesTheAddress() && expected.showsAStranger() && seen.showsAPrivateUser();
-        if ((seen.isServed() && !expected.isServed()) || looksPrivate) {
+        // The name of another node stays at home, so this node takes it for an unknown host, as it did before Outrider
+        // started.
+        boolean asUnknownHost = seen.container().equals(SharedFile.CATCH_ALL)
+                && Excuse.of(installation, exchange).equals(Optional.of(Excuse.NAME_OF_A_NODE));
+        if ((seen.isServed() && !expected.isServed() && !asUnknownHost) || looksPrivate) {
             return Optional.of(Kind.EASIER);
         }
         if (seen.equals(expected)) {

@@ -10,6 +10,8 @@ import org.bolabaden.outrider.fleet.Source;
 
 /** The file that every host has in its dynamic directory: TLS options, middlewares for all, and routers without a named host. */
 final class SharedFile {
+    /** The container behind the catch-alls, which every node has and which serves every visitor. */
+    static final String CATCH_ALL = "fallback";
 
     static final List<String> MIDDLEWARES =
             List.of("secure-headers", "sso", "password", "lan", "lan-and-cdn", "protected");
@@ -44,7 +46,7 @@ final class SharedFile {
                 LoginServer.BASIC_USER,
                 Source.CDN.address(),
                 host.service("errors"),
-                host.service("fallback"));
+                host.service(CATCH_ALL));
         if (installation.has(Trait.SNI_STRICT)) {
             file.withObject("/tls/options/default").put("sniStrict", true);
             file.withObject("/tls/options/modern").put("sniStrict", true);
