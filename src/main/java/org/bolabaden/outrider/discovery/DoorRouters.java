@@ -21,6 +21,7 @@ import org.bolabaden.outrider.traefik.model.Protocol;
 import org.bolabaden.outrider.traefik.model.Reach;
 import org.bolabaden.outrider.traefik.model.Router;
 import org.bolabaden.outrider.traefik.model.Rule;
+import org.bolabaden.outrider.traefik.model.TlsOptions;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
@@ -166,8 +167,23 @@ final class DoorRouters {
             needs = needs.and(inherited);
             highest = inherited.level() == HopNeeds.Level.ADDRESS ? Math.max(highest, other.priority()) : highest;
         }
-        return new OfferedLeg(
-                router.priority(), highest, router.tlsOptions().orElse(""), needs.atDoor(differsAtRival(host)));
+        return new OfferedLeg(router.priority(), highest, tlsOptions(router), needs.atDoor(differsAtRival(host)));
+    }
+
+    /**
+     * Returns the TLS options that are in force for the router. If two routers of a host differ in theirs, Traefik 3.7.3
+     * and later rename both and give them the default options, for all their hosts. A router of Outrider's with the
+     * written options would then make Traefik answer 421. A conflict with Outrider's own router does not count, because
+     * that ends as soon as this router has the written options.
+     */
+    private String tlsOptions(Router router) {
+        boolean conflicts = router.name().startsWith(door.name() + "-conflicted-")
+                && router.rule().stream()
+                        .flatMap(rule -> rule.hosts().stream())
+                        .flatMap(host -> byHost.getOrDefault(host, List.of()).stream())
+                        .filter(other -> isAt(other, door) && other.tlsOptions().isPresent())
+                        .anyMatch(other -> !other.tlsOptions().equals(router.tlsOptions()));
+        return conflicts ? TlsOptions.DEFAULT : router.tlsOptions().orElse("");
     }
 
     /**
