@@ -134,9 +134,10 @@ final class ComparedFleet implements AutoCloseable {
             }
             forEachPair((node, owner) -> expect.accept(
                     "node %d does not serve the open container of node %d".formatted(node, owner),
-                    () -> markers.isServedBy(fleet.node(node), owner, cdn)
-                            || (!installation.hasProxyHop(node, owner, true)
-                                    && markers.isRefusedBy(fleet.node(node), owner))));
+                    () -> installation.hasProxyHop(node, owner, true)
+                            ? markers.isServedByProxyHop(fleet.node(node), owner, cdn)
+                            : markers.isServedBy(fleet.node(node), owner, cdn)
+                                    || markers.isRefusedBy(fleet.node(node), owner)));
             return missing;
         }
     }

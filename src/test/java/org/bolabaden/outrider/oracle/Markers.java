@@ -3,6 +3,7 @@ package org.bolabaden.outrider.oracle;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import org.bolabaden.outrider.fleet.Answer;
 import org.bolabaden.outrider.fleet.FleetNode;
 import org.bolabaden.outrider.fleet.Source;
 import org.bolabaden.outrider.fleet.Visit;
@@ -35,6 +36,13 @@ record Markers(SetUp setUp) {
 
     boolean isServedBy(FleetNode host, int owner, Visitor cdn) {
         return cdn.ask(host, visit(owner)).container().equals(router(setUp.id(), owner));
+    }
+
+    /** A node reports its PROXY hop a moment before its Traefik has loaded the routers for it. */
+    boolean isServedByProxyHop(FleetNode node, int owner, Visitor cdn) {
+        Answer answer = cdn.ask(node, visit(owner));
+        return answer.container().equals(router(setUp.id(), owner))
+                && !answer.seen("x-forwarded-for").endsWith(node.privateAddress());
     }
 
     boolean isRefusedBy(FleetNode node, int owner) {
