@@ -1,5 +1,6 @@
 package org.bolabaden.outrider.peers;
 
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
@@ -105,9 +106,13 @@ public final class SealedFetch implements CertificatePeers, EditionPeers {
         }
     }
 
-    private static PeerClient.Answer ask(PeerClient client, String url, Map<String, String> headers)
+    private PeerClient.Answer ask(PeerClient client, String url, Map<String, String> headers)
             throws IOException, InterruptedException {
-        return HttpCaller.await(client.get(url, headers, DEADLINE, () -> {}), DEADLINE);
+        Promise<PeerClient.Answer> answer = Promise.promise();
+        // The whole request runs on one event loop. From this thread, the response could end before its handler is set.
+        vertx.getOrCreateContext()
+                .runOnContext(_ -> client.get(url, headers, DEADLINE, () -> {}).onComplete(answer));
+        return HttpCaller.await(answer.future(), DEADLINE);
     }
 
     private static IOException refusal(PeerClient.Answer answer) {
