@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.bolabaden.outrider.blackbox.Namespaces;
 import org.bolabaden.outrider.blackbox.NativeCrypto;
 
@@ -38,12 +37,11 @@ public final class Traffic {
 
     /** All requests that began at that moment or later and have ended. */
     public List<Request> since(long moment) {
-        try (Stream<String> lines = Files.lines(seen)) {
-            List<String> all = lines.toList();
+        try {
+            String text = Files.readString(seen);
             // The last line may be half written.
-            List<String> whole =
-                    all.isEmpty() || Files.readString(seen).endsWith("\n") ? all : all.subList(0, all.size() - 1);
-            return whole.stream()
+            return text.substring(0, text.lastIndexOf('\n') + 1)
+                    .lines()
                     .filter(line -> Character.isDigit(line.charAt(0)))
                     .map(Request::of)
                     .filter(visit -> visit.began() >= moment)
