@@ -46,6 +46,11 @@ public final class OutputStore {
         this.clock = clock;
     }
 
+    /** Returns the store's directory in that {@code state_dir}. */
+    public static Path directoryIn(Path stateDir) {
+        return stateDir.resolve("outputs");
+    }
+
     /** The kept contents of an output, the newest first. */
     public List<Path> history(Path output) {
         return record(output).history().reversed().stream()

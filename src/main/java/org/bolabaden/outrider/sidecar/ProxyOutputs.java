@@ -143,6 +143,6 @@ public final class ProxyOutputs {
     }
 
     private static OutputStore store(NodeSettings settings, EventSink events) {
-        return new OutputStore(settings.stateDir().resolve("outputs"), events, InstantSource.system());
+        return new OutputStore(OutputStore.directoryIn(settings.stateDir()), events, InstantSource.system());
     }
 }

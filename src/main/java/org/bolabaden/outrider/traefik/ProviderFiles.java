@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.CertificatePlaces;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
+import org.bolabaden.outrider.render.OutputStore;
 import org.bolabaden.outrider.render.Proxy;
 import org.bolabaden.outrider.render.Renderer;
 import org.bolabaden.outrider.traefik.model.FileAdapter;
@@ -34,10 +35,17 @@ final class ProviderFiles {
     private Map<Path, Optional<String>> texts = Map.of();
     private TraefikConfig config = TraefikConfig.EMPTY;
 
-    /** Returns the configuration that the user's files define now. They are parsed again only if one has changed. */
-    TraefikConfig read(List<Template> templates) {
+    /**
+     * Returns the configuration that the user's files define now. They are parsed again only if one has changed.
+     *
+     * @param stateDir holds earlier versions of Outrider's own files, and may lie below their directory
+     */
+    TraefikConfig read(List<Template> templates, Path stateDir) {
+        Path history = OutputStore.directoryIn(stateDir).toAbsolutePath().normalize();
         Map<Path, Optional<String>> now = new LinkedHashMap<>();
-        ofOthers(templates).forEach(file -> now.put(file, text(file)));
+        ofOthers(templates).stream()
+                .filter(file -> !file.startsWith(history))
+                .forEach(file -> now.put(file, text(file)));
         if (!now.equals(texts)) {
             texts = now;
             config = now.entrySet().stream()

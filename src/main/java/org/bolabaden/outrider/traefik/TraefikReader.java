@@ -43,7 +43,7 @@ final class TraefikReader {
      *     fault
      */
     void read(NodeSettings settings, Optional<URI> edge, boolean required) {
-        TraefikConfig provided = files.read(settings.templates());
+        TraefikConfig provided = files.read(settings.templates(), settings.stateDir());
         TraefikSnapshot before = last;
         counts = Optional.empty();
         if (edge.isEmpty()

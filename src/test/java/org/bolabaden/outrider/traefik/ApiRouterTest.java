@@ -66,8 +66,10 @@ class ApiRouterTest {
 
     private static TraefikConfig files(Path directory) {
         return new ProviderFiles()
-                .read(List.of(new NodeSettings.Template(
-                        "builtin:traefik-http", directory.resolve("outrider.yaml"), List.of(), List.of())));
+                .read(
+                        List.of(new NodeSettings.Template(
+                                "builtin:traefik-http", directory.resolve("outrider.yaml"), List.of(), List.of())),
+                        directory.resolve("state"));
     }
 
     private TraefikApi find(Path directory, ApiWays ways) throws IOException {

@@ -24,13 +24,26 @@ class ProviderFilesTest {
 
     private ExistingTraefik read(Optional<TraefikConfig> api) {
         TraefikConfig files = new ProviderFiles()
-                .read(List.of(
-                        new Template("builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of())));
+                .read(
+                        List.of(new Template(
+                                "builtin:traefik-http", directory.resolve("ours.yaml"), List.of(), List.of())),
+                        directory.resolve("state"));
         return ExistingTraefik.of(new TraefikSnapshot(files, api, Optional.empty()), NodeSettings.Traefik.DEFAULT);
     }
 
     private void write(String name, String text) throws IOException {
         Files.writeString(directory.resolve(name), text);
+    }
+
+    @Test
+    void earlierVersionsOfOurFileAreNotTheUsersEvenIfStateDirLiesBelowIt() throws IOException {
+        Files.createDirectories(directory.resolve("state/outputs/ours.yaml-1234"));
+        write(
+                "state/outputs/ours.yaml-1234/0001.yaml",
+                "http: {routers: {a.test: {rule: Host(`a.test`), service: s}}}");
+
+        assertThat(read().routers()).isEmpty();
+        assertThat(read().takenNames()).isEmpty();
     }
 
     @Test
@@ -94,7 +107,9 @@ class ProviderFilesTest {
         Path link = Files.createSymbolicLink(directory.resolve("link"), directory.resolve("real"));
 
         TraefikConfig read = new ProviderFiles()
-                .read(List.of(new Template("builtin:traefik-http", link.resolve("ours.yaml"), List.of(), List.of())));
+                .read(
+                        List.of(new Template("builtin:traefik-http", link.resolve("ours.yaml"), List.of(), List.of())),
+                        directory.resolve("state"));
 
         assertThat(read.http().routers()).containsOnlyKeys("a@file");
     }
