@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.registry.running;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,67 +71,72 @@ final class ConfigurationEvents {
             Optional<PinnedRegistry> pinned,
             Optional<Registry> before,
             NodeSettings settings) {
+        List<Event> news = new ArrayList<>();
         switch (stay) {
             case RegistryDecision.RolledBack back -> fault = "";
-            case RegistryDecision.Hold hold -> held(hold, settings.source());
-            case RegistryDecision.Reject reject -> rejected(reject);
+            case RegistryDecision.Hold hold -> held(hold, settings.source()).ifPresent(news::add);
+            case RegistryDecision.Reject reject -> rejected(reject).ifPresent(news::add);
         }
         if (pinned.isPresent()) {
             rolledBack(
-                    pinned.get(),
-                    before.map(Registry::version).orElse(pinned.get().overrides()));
+                            pinned.get(),
+                            before.map(Registry::version).orElse(pinned.get().overrides()))
+                    .ifPresent(news::add);
         } else {
             rollback = "";
             if (before.isEmpty()) {
-                lastGood(stay.stays());
+                news.add(lastGood(stay.stays()));
             }
         }
         String lines = String.join(
                 "\n", Stream.of(fault, rollback).filter(line -> !line.isEmpty()).toList());
         error = Optional.of(lines);
+        // The events come last, so that whoever gets one finds its fault in the status.
+        news.forEach(events::emit);
     }
 
-    private void rolledBack(PinnedRegistry pinned, String from) {
+    private Optional<Event> rolledBack(PinnedRegistry pinned, String from) {
         LastGood to = pinned.lastGood();
         String text = "rolled back to " + to + "; a change of services.yaml ends it";
-        if (!rollback.equals(text)) {
-            events.emit(Event.warn("registry_rolled_back")
-                    .change(from, to.registry().version())
-                    .reason(text));
-        }
+        boolean known = rollback.equals(text);
         rollback = text;
+        return known
+                ? Optional.empty()
+                : Optional.of(Event.warn("registry_rolled_back")
+                        .change(from, to.registry().version())
+                        .reason(text));
     }
 
-    private void rejected(RegistryDecision.Reject reject) {
+    private Optional<Event> rejected(RegistryDecision.Reject reject) {
         String mistakes = reject.mistakes().errors().stream()
                 .map(ConfigurationError::toString)
                 .collect(Collectors.joining("; "));
         String stays = "the last good registry " + reject.stays().registry().version() + " stays";
-        fault(mistakes, Event.error("registry_rejected").reason(mistakes + "; " + stays));
+        return fault(mistakes, Event.error("registry_rejected").reason(mistakes + "; " + stays));
     }
 
-    private void held(RegistryDecision.Hold hold, Path source) {
+    private Optional<Event> held(RegistryDecision.Hold hold, Path source) {
         String text = source + ": version " + hold.version() + " is held, because it lacks " + hold.loss()
                 + " of what runs; if that is meant, set 'allow_shrink: true' in services.yaml, or run 'outrider render"
                 + " --allow-shrink'";
-        fault(
+        return fault(
                 text,
                 Event.warn("registry_held")
                         .change(hold.stays().registry().version(), hold.version())
                         .reason(text));
     }
 
-    private void fault(String text, Event event) {
-        if (!fault.equals(text)) {
-            events.emit(event);
-        }
+    /** Returns the event unless the fault has been told. */
+    private Optional<Event> fault(String text, Event event) {
+        boolean known = fault.equals(text);
         fault = text;
+        return known ? Optional.empty() : Optional.of(event);
     }
 
-    private void lastGood(LastGood serves) {
-        events.emit(Event.warn("registry_last_good")
+    private static Event lastGood(LastGood serves) {
+        return Event.warn("registry_last_good")
                 .change("none", serves.registry().version())
-                .reason("serving the last good registry " + serves + " until the files can be used"));
+                .reason("serving the last good registry " + serves + " until the files can be used");
     }
 
     /**
