@@ -22,7 +22,11 @@ class TrueCausesIT {
             fleet.start();
 
             assertThat(Reports.awaitOutput(
-                            alder, "status", "outrider.yaml cannot be written", "new containers are not found"))
+                            alder,
+                            "status",
+                            "outrider.yaml cannot be written",
+                            "new containers are not found",
+                            "outrider-api.yaml cannot be written"))
                     .contains("→ See that " + missing + " exists")
                     .doesNotContain("Switch Traefik's API on", "→ Set discovery.traefik");
         }
