@@ -166,9 +166,12 @@ public record OfferedRoute(
     OfferedRoute withoutRedirect() {
         boolean onlyRedirects = mainScheme() == EdgeScheme.HTTPS
                 && leg(EdgeScheme.HTTP).filter(OfferedLeg::beforeRedirect).isEmpty();
-        return onlyRedirects
-                ? with(Map.of(EdgeScheme.HTTPS, leg(EdgeScheme.HTTPS).orElseThrow()), since, gone)
-                : this;
+        return onlyRedirects ? at(EdgeScheme.HTTPS) : this;
+    }
+
+    /** Returns the route with only that one of its schemes. */
+    OfferedRoute at(EdgeScheme scheme) {
+        return with(Map.of(scheme, leg(scheme).orElseThrow()), since, gone);
     }
 
     OfferedRoute with(Copies said) {

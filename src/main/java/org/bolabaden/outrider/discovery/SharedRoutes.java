@@ -18,6 +18,7 @@ import org.bolabaden.outrider.ownership.NameOwners;
 import org.bolabaden.outrider.ownership.Ownership;
 import org.bolabaden.outrider.ownership.Refusal;
 import org.bolabaden.outrider.registry.Copies;
+import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.ServiceName;
 
@@ -43,7 +44,7 @@ record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
         List<SharedRoute> routes = new ArrayList<>();
         for (List<Claim> twins : oldestFirst(ownership)) {
             String host = twins.getFirst().host();
-            ServiceName name = name(Objects.requireNonNull(offered.get(oldest(twins))), taken);
+            ServiceName name = name(offer(oldest(twins), offered), taken);
             taken.add(name);
             Copies said = Objects.requireNonNull(copies.get(host));
             routes.add(new SharedRoute(
@@ -92,8 +93,23 @@ record SharedRoutes(List<SharedRoute> routes, List<Refusal> refused) {
 
     private static Map<NodeName, OfferedRoute> byNode(
             List<Claim> claims, Map<Claim, OfferedRoute> offered, Map<NodeName, OfferedRoute> into) {
-        claims.forEach(claim -> into.putIfAbsent(claim.node(), Objects.requireNonNull(offered.get(claim))));
+        claims.forEach(claim -> into.putIfAbsent(claim.node(), offer(claim, offered)));
         return into;
+    }
+
+    /** Returns the route behind a claim. If the claim was split by scheme, it returns that part of the route. */
+    private static OfferedRoute offer(Claim claim, Map<Claim, OfferedRoute> offered) {
+        OfferedRoute whole = offered.get(claim);
+        if (whole != null) {
+            return whole;
+        }
+        EdgeScheme scheme = claim.requests().priorities().keySet().iterator().next();
+        return offered.entrySet().stream()
+                .filter(one -> one.getKey().host().equals(claim.host())
+                        && one.getKey().at(scheme).equals(claim))
+                .map(one -> one.getValue().at(scheme))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Names a route's service: by the host alone if the route takes all of it, and else by host and router. */

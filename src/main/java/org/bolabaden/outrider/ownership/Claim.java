@@ -1,10 +1,13 @@
 package org.bolabaden.outrider.ownership;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
@@ -73,6 +76,25 @@ public record Claim(
         Requests all = new Requests("", true, Map.of());
         return new Claim(
                 host, node, Source.OUTRIDER, all, "the label outrider.http", Guard.NONE, Copies.UNSAID, since, gone);
+    }
+
+    /** Returns the part of this claim that is about that scheme. */
+    public Claim at(EdgeScheme scheme) {
+        Map<EdgeScheme, Integer> priorities = new EnumMap<>(EdgeScheme.class);
+        Optional.ofNullable(requests.priorities().get(scheme)).ifPresent(priority -> priorities.put(scheme, priority));
+        Requests part = new Requests(requests.rule(), requests.all(), priorities);
+        return new Claim(host, node, source, part, application, guard, copies, since, gone);
+    }
+
+    boolean serves(EdgeScheme scheme) {
+        return requests.priorities().containsKey(scheme);
+    }
+
+    /** Returns true if one of the claims is for HTTPS alone, and the other for plain HTTP alone. */
+    boolean isAtOtherSchemeThan(Claim other) {
+        Set<EdgeScheme> own = requests.priorities().keySet();
+        return !own.isEmpty()
+                && Collections.disjoint(own, other.requests.priorities().keySet());
     }
 
     public boolean isGuarded() {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
 
 /**
@@ -92,25 +93,43 @@ final class HostContest {
      * <p>Twins form a group. If services.yaml lists {@code nodes} for the host, so do containers with the same rule
      * that let in the same visitors. Without that list, different applications may have the same rule if their
      * priorities differ: as in a single Traefik, the higher one gets the requests.
+     *
+     * <p>An older container that serves only plain HTTP takes only that from a younger claim. A node reports its routers
+     * with one rule as one claim, though the one for HTTPS may belong to a container that nothing competes with.
      */
     private void enter(Claim claim, List<List<Claim>> groups) {
-        Optional<List<Claim>> twins = groups.stream()
-                .filter(group -> claim.isTwinOf(group.getFirst())
-                        || (!listed.isEmpty()
-                                && claim.hasRuleOf(group.getFirst())
-                                && claim.letsInLike(group.getFirst())))
+        Optional<Claim> plainHolder = groups.stream()
+                .map(List::getFirst)
+                .filter(first -> claim.serves(EdgeScheme.HTTPS) && !first.serves(EdgeScheme.HTTPS))
+                .filter(first -> !joins(claim, first) && losesTo(claim, first))
                 .findFirst();
+        if (plainHolder.isPresent()) {
+            refused.add(Refusal.contestedForPlainHttp(claim, plainHolder.get()));
+            enter(claim.at(EdgeScheme.HTTPS), groups);
+            return;
+        }
+        Optional<List<Claim>> twins =
+                groups.stream().filter(group -> joins(claim, group.getFirst())).findFirst();
         if (twins.isPresent()) {
             twins.get().add(claim);
             return;
         }
         groups.stream()
                 .map(List::getFirst)
-                .filter(first -> claim.hasRuleOf(first) && (!listed.isEmpty() || claim.ranksLike(first)))
+                .filter(first -> losesTo(claim, first))
                 .findFirst()
                 .ifPresentOrElse(
                         first -> refused.add(Refusal.contested(claim, first, nodes)),
                         () -> groups.add(new ArrayList<>(List.of(claim))));
+    }
+
+    private boolean joins(Claim claim, Claim older) {
+        return claim.isTwinOf(older) || (!listed.isEmpty() && claim.hasRuleOf(older) && claim.letsInLike(older));
+    }
+
+    private boolean losesTo(Claim claim, Claim older) {
+        return claim.hasRuleOf(older)
+                && (listed.isEmpty() ? claim.ranksLike(older) : !claim.isAtOtherSchemeThan(older));
     }
 
     /**

@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.ownership;
 
 import java.util.Optional;
+import org.bolabaden.outrider.registry.EdgeScheme;
 
 /**
  * A container's claim to a host name that was refused, so that other nodes send it no visitors.
@@ -47,6 +48,18 @@ public record Refusal(Claim claim, Kind kind, Optional<Claim> holder, String rea
                 Optional.of(holder),
                 claim.description() + " has another application at " + claim.host() + " than " + holder.description()
                         + ", which keeps the name" + remedy);
+    }
+
+    /** Refuses the part of a claim that is about plain HTTP. */
+    static Refusal contestedForPlainHttp(Claim claim, Claim holder) {
+        return new Refusal(
+                claim.at(EdgeScheme.HTTP),
+                Kind.CONTESTED,
+                Optional.of(holder),
+                claim.node() + " has a router for plain HTTP at " + claim.host() + ", and so has "
+                        + holder.description()
+                        + ", which keeps plain HTTP. HTTPS is not affected. If both lead to one application, run it on"
+                        + " the same nodes as the one for HTTPS; if not, remove one of the routers");
     }
 
     /** Returns the line that the user can add to services.yaml to give the host to this container's node. */

@@ -10,6 +10,7 @@ import static org.bolabaden.outrider.ownership.Claims.published;
 import java.util.List;
 import java.util.Map;
 import org.bolabaden.outrider.registry.Copies;
+import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.Registry;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,20 @@ class NameOwnersTest {
 
         assertThat(serving(older, younger.plain(27).build())).containsExactly(older);
         assertThat(serving(older, younger.plain(28).build())).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOlderRouterForPlainHttpLeavesHttpsToTheContainerThatServesIt(boolean listed) {
+        files = listed ? Claims.registry(ALDER, BIRCH) : Claims.registry();
+        Claim plain = of(ALDER, "landing", 1).withoutHttps().plain(27).build();
+        Claim both = of(BIRCH, "shop", 2).login().plain(27).build();
+
+        assertThat(serving(plain, both)).containsExactly(plain, both.at(EdgeScheme.HTTPS));
+        assertThat(decide(plain, both).refused()).singleElement().satisfies(refusal -> {
+            assertThat(refusal.claim()).isEqualTo(both.at(EdgeScheme.HTTP));
+            assertThat(refusal.reason()).contains("which keeps plain HTTP");
+        });
     }
 
     @Test
