@@ -5,6 +5,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.bolabaden.outrider.fleet.LoginServer;
+import org.bolabaden.outrider.fleet.Source;
 
 /** A request that a node answers wrongly. */
 record Finding(Kind kind, Exchange exchange) {
@@ -42,9 +44,27 @@ record Finding(Kind kind, Exchange exchange) {
         // Traefik before 3.1.3 obeys that wish (CVE-2024-45410). In a fleet the first node obeys it, and the owner sets
         // the headers anew.
         boolean strippedEarly = exchange.probe().asksToStripForwardedHeaders() && !installation.isAtLeast("3.2");
-        return strippedEarly || Excuse.of(installation, exchange).isPresent()
+        return strippedEarly
+                        || isRefusedByTheEntryPoint(installation, exchange)
+                        || Excuse.of(installation, exchange).isPresent()
                 ? Optional.empty()
                 : Optional.of(Kind.DIFFERENT);
+    }
+
+    /**
+     * Whether no router takes the request, and the entry point's own list or login refuses it at the node. Traefik runs an entry
+     * point's middlewares only for a router, and a node has one for all hosts: Outrider's catch-all.
+     */
+    private static boolean isRefusedByTheEntryPoint(Installation installation, Exchange exchange) {
+        Probe probe = exchange.probe();
+        boolean unrouted = exchange.router().isEmpty() && exchange.expected().equals(new Outcome(404, Map.of()));
+        boolean listed = installation.has(Trait.LIST_AT_ENTRY_POINT) && probe.source() == Source.STRANGER;
+        boolean needsLogin = installation.has(Trait.LOGIN_AT_ENTRY_POINT)
+                && !probe.visit().headers().getOrDefault("Cookie", "").contains(LoginServer.SESSION);
+        return unrouted
+                && probe.visit().tls()
+                && ((listed && exchange.seen().equals(new Outcome(403, Map.of())))
+                        || (needsLogin && exchange.seen().equals(new Outcome(401, Map.of()))));
     }
 
     SetUp setUp() {
