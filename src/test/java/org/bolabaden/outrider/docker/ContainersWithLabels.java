@@ -255,10 +255,17 @@ class ContainersWithLabels {
                 .mapToLong(Request::began)
                 .max()
                 .orElse(outcome.done());
+        // Visitors whose requests hang ask no more, so the label may last beyond the last failure, until the next
+        // request there.
+        long goneBy = outcome.visits().stream()
+                .filter(visit -> visit.address().equals(hosts.node(1).address()) && visit.began() > dropped)
+                .mapToLong(Request::began)
+                .min()
+                .orElse(dropped);
         assertThat(outcome.requests()).isPositive();
         assertThat(dropped).isLessThan(outcome.done() + 2_000);
         assertThat(failed)
-                .allMatch(visit -> visit.began() < dropped + 250)
+                .allMatch(visit -> visit.began() < Math.min(goneBy + 250, outcome.done() + 2_250))
                 .noneMatch(visit -> visit.address().equals(hosts.node(3).address()));
     }
 
