@@ -119,6 +119,11 @@ final class DoorRouters {
         return judged(router).passages();
     }
 
+    /** Returns this entry point's routers that name the host. */
+    Stream<Router> naming(String host) {
+        return byHost.getOrDefault(host, List.of()).stream().filter(this::has);
+    }
+
     /** Returns this entry point's routers whose rules match hosts without naming them, such as catch-alls. */
     Stream<WideRouter> wideRouters() {
         return wide.stream()

@@ -237,7 +237,7 @@ record HeaderHopJudge(DiscoveryRules rules, NodeAddresses nodes, EntryPoint door
                 : HopNeeds.NONE;
     }
 
-    private static boolean isList(Middleware middleware) {
+    static boolean isList(Middleware middleware) {
         return middleware.type().equals("ipallowlist") || middleware.type().equals("ipwhitelist");
     }
 

@@ -79,6 +79,7 @@ final class MergedConfiguration {
         }
         state = merge(now, known, Optional.of(before));
         RouteEvents.between(before.shared().routes(), state.shared().routes()).forEach(events::emit);
+        UnlikeGuards.events(before.shared().routes(), state.shared().routes()).forEach(events::emit);
         HopEvents.between(before.hops(), state.hops()).forEach(events::emit);
         state.movedSince(before).forEach(moved);
         return !state.running().equals(before.running());

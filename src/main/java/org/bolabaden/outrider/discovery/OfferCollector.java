@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.bolabaden.outrider.ownership.NamedGuard;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.EntryPoints;
 import org.bolabaden.outrider.traefik.model.Passage;
@@ -139,7 +140,7 @@ final class OfferCollector {
     }
 
     private void offer(Router router, String host, DoorRouters door) {
-        OfferedLeg leg = door.leg(router, host, other -> isOffered(other, host));
+        OfferedLeg leg = door.leg(router, host, other -> isOffered(other, host)).guardedBy(guards(router, host, door));
         List<Passage> passages = door.passages(router);
         TraefikService target = passages.getFirst().services().stream()
                 .findFirst()
@@ -166,6 +167,22 @@ final class OfferCollector {
                 local.copies().ofHost(host));
         offered.merge(host + " " + route.rule(), route, OfferCollector::both);
         containers.put(route.key(), OwnContainer.of(passages));
+    }
+
+    /** Returns the guards by which the router's container is compared with copies on other nodes. */
+    private List<NamedGuard> guards(Router router, String host, DoorRouters door) {
+        RouterGuards own = new RouterGuards(door.passages(router));
+        boolean bypassed = door.scheme() == EdgeScheme.HTTPS
+                && doors.stream()
+                        .filter(plain -> plain.scheme() == EdgeScheme.HTTP)
+                        .anyMatch(plain -> plain.naming(host)
+                                .filter(other -> other.service().equals(router.service()))
+                                .filter(other -> own.isBypassedBy(new RouterGuards(plain.passages(other))))
+                                .anyMatch(other -> restricted(other, host).equals(restricted(router, host))));
+        return bypassed
+                ? Stream.concat(own.named().stream(), Stream.of(NamedGuard.BYPASSED_BY_PLAIN_HTTP))
+                        .toList()
+                : own.named();
     }
 
     /**
@@ -197,7 +214,10 @@ final class OfferCollector {
         Optional<OfferedLeg> plain = Stream.of(one, other)
                 .flatMap(route -> route.leg(EdgeScheme.HTTP).stream())
                 .max(Comparator.comparingInt(OfferedLeg::priority));
-        return plain.map(leg -> first.with(EdgeScheme.HTTP, leg)).orElse(first);
+        // A route is compared by the guards of its main scheme alone.
+        return plain.map(leg -> first.with(
+                        EdgeScheme.HTTP, first.mainScheme() == EdgeScheme.HTTP ? leg : leg.guardedBy(List.of())))
+                .orElse(first);
     }
 
     private boolean isOffered(Router router, String host) {

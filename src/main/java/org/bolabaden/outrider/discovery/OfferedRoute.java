@@ -104,7 +104,8 @@ public record OfferedRoute(
      */
     Claim.Guard protection() {
         boolean byAddress = legs.values().stream().anyMatch(leg -> leg.needs().level() != HopNeeds.Level.NOTHING);
-        return new Claim.Guard(allowed(), guard, byAddress);
+        return new Claim.Guard(
+                allowed(), guard, byAddress, leg(mainScheme()).orElseThrow().guards());
     }
 
     /** Returns the labels' names for the container, for the user. */
@@ -149,6 +150,10 @@ public record OfferedRoute(
                 .map(before -> leg.with(leg.needs().after(before.needs()), leg.highest()))
                 .orElse(leg));
         return with(next, known.since, gone);
+    }
+
+    OfferedRoute since(Instant first) {
+        return with(legs, first, gone);
     }
 
     OfferedRoute gone(Instant when) {

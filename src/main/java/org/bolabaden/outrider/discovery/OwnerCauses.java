@@ -25,7 +25,8 @@ record OwnerCauses(NodeName self, DiscoveredState state, Instant now) {
                         state.shared().routes().stream()
                                 .filter(route -> route.copies() == Copies.ONE_AT_A_TIME
                                         && route.owners().size() > 1)
-                                .flatMap(route -> ofTurns(route).stream()))
+                                .flatMap(route -> ofTurns(route).stream()),
+                        UnlikeGuards.among(state.shared().routes()).map(copies -> copies.cause(now)))
                 .flatMap(Function.identity())
                 .distinct();
     }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.bolabaden.outrider.files.JsonKeys;
 import org.bolabaden.outrider.observe.PrintableText;
+import org.bolabaden.outrider.ownership.NamedGuard;
 import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.RouteGuard;
@@ -31,6 +32,10 @@ final class RouteJson {
     private static final Set<String> LEVELS = Set.of("nothing", "forwarded", "address", "unknown");
 
     private static final String BEFORE_REDIRECT = "before_redirect";
+
+    private static final String GUARDS = "guards";
+    private static final int MOST_GUARDS = 100;
+    private static final int LONGEST_NAME = 300;
 
     private RouteJson() {}
 
@@ -68,6 +73,13 @@ final class RouteJson {
         if (route.leg(EdgeScheme.HTTP).filter(OfferedLeg::beforeRedirect).isPresent()) {
             into.withObjectProperty("notes").put(BEFORE_REDIRECT, true);
         }
+        route.protection()
+                .named()
+                .forEach(guard -> into.withObjectProperty("notes")
+                        .withArrayProperty(GUARDS)
+                        .addObject()
+                        .put("kind", guard.kind())
+                        .put("name", guard.name()));
         ObjectNode legs = into.putObject("legs");
         route.legs().forEach((scheme, leg) -> write(leg, legs.putObject(scheme.word())));
     }
@@ -159,9 +171,23 @@ final class RouteJson {
         if (route.path("notes").path(BEFORE_REDIRECT).asBoolean()) {
             legs.computeIfPresent(EdgeScheme.HTTP, (_, leg) -> leg.asBeforeRedirect());
         }
+        legs.keySet().stream()
+                .findFirst()
+                .ifPresent(main -> legs.computeIfPresent(main, (_, leg) -> leg.guardedBy(namedGuards(route))));
         legs.replaceAll(
                 (scheme, leg) -> closedIfUnknown(leg, route, route.path("legs").path(scheme.word())));
         return legs;
+    }
+
+    private static List<NamedGuard> namedGuards(JsonNode route) {
+        return route.path("notes")
+                .path(GUARDS)
+                .valueStream()
+                .limit(MOST_GUARDS)
+                .map(one -> new NamedGuard(
+                        PrintableText.line(one.path("kind").asText(), LONGEST_NAME),
+                        PrintableText.line(one.path("name").asText(), LONGEST_NAME)))
+                .toList();
     }
 
     private static OfferedLeg closedIfUnknown(OfferedLeg leg, JsonNode route, JsonNode from) {

@@ -145,6 +145,7 @@ public final class EventNames {
             "restart_needed",
             "route_contested",
             "route_found",
+            "route_guards_differ",
             "route_lost",
             "route_moved",
             "route_pooled",

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.EdgeScheme;
 import org.bolabaden.outrider.registry.NodeName;
@@ -55,19 +56,39 @@ public record Claim(
      * @param allowed the address ranges that it lets in; empty for all
      * @param middleware its login, or a middleware that may be one
      * @param byAddress whether its answer may depend on the visitor's address
+     * @param named its guards other than address lists; empty too if its node's release does not name them
      */
-    public record Guard(List<String> allowed, RouteGuard middleware, boolean byAddress) {
+    public record Guard(List<String> allowed, RouteGuard middleware, boolean byAddress, List<NamedGuard> named) {
         public static final Guard NONE = new Guard(List.of(), RouteGuard.NONE, false);
 
-        /** Describes the guard for the user, as a suffix: {@code , with a login, for 10.0.0.0/8}. */
-        public String description() {
-            return (middleware == RouteGuard.LOGIN ? ", with a login" : "")
-                    + (allowed.isEmpty() ? "" : ", for " + String.join(", ", allowed));
+        /** Creates the guard of a container whose node does not name its middlewares. */
+        public Guard(List<String> allowed, RouteGuard middleware, boolean byAddress) {
+            this(allowed, middleware, byAddress, List.of());
         }
 
-        /** Returns false if one guard certainly lets in visitors that the other refuses. */
+        /** Describes the guard for the user, as a suffix: {@code , with a login, behind staff (basicauth), for 10.0.0.0/8}. */
+        public String description() {
+            String names = named.stream()
+                    .filter(guard -> !guard.equals(NamedGuard.BYPASSED_BY_PLAIN_HTTP))
+                    .map(NamedGuard::toString)
+                    .collect(Collectors.joining(" and "));
+            return (middleware == RouteGuard.LOGIN ? ", with a login" : "")
+                    + (names.isEmpty() ? "" : ", behind " + names)
+                    + (allowed.isEmpty() ? "" : ", for " + String.join(", ", allowed))
+                    + (named.contains(NamedGuard.BYPASSED_BY_PLAIN_HTTP) ? ", but not so by plain HTTP" : "");
+        }
+
+        /** Returns false if the guards differ in their address lists, or in the kinds and numbers of their middlewares. */
         public boolean letsInLike(Guard other) {
-            return allowed.equals(other.allowed) && !middleware.contradicts(other.middleware);
+            return allowed.equals(other.allowed)
+                    && (isNamed() && other.isNamed()
+                            ? NamedGuard.kinds(named).equals(NamedGuard.kinds(other.named))
+                            : !middleware.contradicts(other.middleware));
+        }
+
+        /** Returns false if the container has guards that its node's release does not name. */
+        public boolean isNamed() {
+            return middleware == RouteGuard.NONE || !named.isEmpty();
         }
     }
 

@@ -30,6 +30,9 @@ final class DoorRoutersTraefik {
             - {name: nodes@docker, ipAllowList: {sourceRange: [10.8.0.0/24]}}
             - {name: bans@docker, plugin: {bouncer: {mode: live}}}
             - {name: same@docker, plugin: {bouncer: {mode: live}}}
+            - {name: oidc@docker, plugin: {oidc: {issuer: a}}}
+            - {name: bouncer@docker, forwardAuth: {address: "http://bans"}}
+            - {name: sso@docker, forwardAuth: {address: "http://login"}}
             - {name: lax@docker, plugin: {bouncer: {mode: none}}}
             """;
 
