@@ -33,6 +33,7 @@ final class HostContest {
     Ownership decide() {
         firstOfItsKind().ifPresent(this::keepOneKind);
         refuse(new Succession(running(), nodes).refusals());
+        refuse(waitingForAGuardedOwner());
         List<List<Claim>> groups = new ArrayList<>();
         running().forEach(claim -> enter(claim, groups));
         List<NodeName> turns = turns(groups);
@@ -78,6 +79,29 @@ final class HostContest {
                     .filter(claim -> claim.source() != first.source())
                     .map(claim -> Refusal.contested(claim, first, nodes)));
         }
+    }
+
+    /**
+     * Refuses the containers that had lost their rule to a guarded one which is gone for the moment, as during a restart, and that
+     * let in other visitors. A container that started after it had gone is its replacement.
+     */
+    private Stream<Refusal> waitingForAGuardedOwner() {
+        return left.stream()
+                .filter(gone -> !gone.runs() && gone.isGuarded())
+                .filter(gone -> left.stream().noneMatch(claim -> claim.runs() && replaces(claim, gone)))
+                .flatMap(gone -> left.stream()
+                        .filter(claim -> claim.runs() && !claim.node().equals(gone.node()))
+                        .filter(claim -> Claim.OLDEST_FIRST.compare(claim, gone) > 0)
+                        .filter(claim -> !claim.letsInLike(gone) && losesTo(claim, gone))
+                        .filter(claim -> gone.serves(EdgeScheme.HTTPS) || !claim.serves(EdgeScheme.HTTPS))
+                        .map(claim -> Refusal.contested(claim, gone, nodes)));
+    }
+
+    private static boolean replaces(Claim claim, Claim gone) {
+        return claim.hasRuleOf(gone)
+                && (claim.isTwinOf(gone)
+                        || claim.node().equals(gone.node())
+                        || claim.since().isAfter(gone.gone().orElseThrow()));
     }
 
     private boolean isSucceeded(Claim gone) {

@@ -86,6 +86,15 @@ class NameOwnersTest {
     }
 
     @Test
+    void aCopyWithoutTheLoginDoesNotGetTheNameWhileTheOwnerRestartsUnlessItWasStartedToReplaceIt() {
+        Claim restarting = of(ALDER, "shop", 1).login().gone(5).build();
+        Claim replacement = of(BIRCH, "shop", 6).build();
+
+        assertThat(serving(restarting, of(BIRCH, "shop", 2).build())).containsExactly(restarting);
+        assertThat(serving(restarting, replacement)).containsExactly(replacement);
+    }
+
+    @Test
     void aCopyWithoutTheLoginJoinsNoPoolEvenOnAListedNodeOrAfterTheOwnersDeath() {
         Claim guarded = of(ALDER, "shop", 1).login().build();
         Claim open = of(BIRCH, "shop", 2).build();
