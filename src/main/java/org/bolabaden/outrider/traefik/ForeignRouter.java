@@ -1,6 +1,7 @@
 package org.bolabaden.outrider.traefik;
 
 import java.util.List;
+import java.util.Optional;
 import org.bolabaden.outrider.traefik.model.FileAdapter;
 import org.bolabaden.outrider.traefik.model.Reach;
 import org.bolabaden.outrider.traefik.model.Rule;
@@ -24,6 +25,9 @@ record ForeignRouter(
      */
     static final String UNKNOWN_KEY = "?key ";
 
+    // The prefix of a TCP router's name, and of the placeholder in {@code middlewares} that describes its guard.
+    private static final String TCP = "?tcp ";
+
     ForeignRouter {
         middlewares = List.copyOf(middlewares);
     }
@@ -42,6 +46,24 @@ record ForeignRouter(
                 ownTls,
                 priority == 0 ? text.length() : priority,
                 true);
+    }
+
+    /**
+     * A TCP router that is present and guards its hosts.
+     *
+     * @param hosts an HTTP rule for these hosts
+     * @param guard describes what keeps clients out
+     */
+    static ForeignRouter ofTcp(String name, String hosts, String guard) {
+        return of(TCP + name, hosts, List.of(TCP + guard), false, 0);
+    }
+
+    /** Describes the guard if this is a TCP router. */
+    Optional<String> tcpGuard() {
+        return middlewares.stream()
+                .filter(name -> name.startsWith(TCP))
+                .map(name -> name.substring(TCP.length()))
+                .findFirst();
     }
 
     boolean takesEveryHost() {
@@ -76,7 +98,9 @@ record ForeignRouter(
 
     /** Returns the router's name as messages show it. */
     String shown() {
-        return "your router '" + name + "'";
+        return name.startsWith(TCP)
+                ? "your TCP router '" + name.substring(TCP.length()) + "'"
+                : "your router '" + name + "'";
     }
 
     /** Returns a copy of the router that is marked as gone. */

@@ -19,6 +19,7 @@ import org.bolabaden.outrider.traefik.model.Middleware;
 import org.bolabaden.outrider.traefik.model.Passage;
 import org.bolabaden.outrider.traefik.model.Passage.Step;
 import org.bolabaden.outrider.traefik.model.Router;
+import org.bolabaden.outrider.traefik.model.TlsEntryPoints;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /**
@@ -42,7 +43,14 @@ final class ForeignRouters {
     }
 
     static List<ForeignRouter> of(TraefikConfig config, NodeSettings.Traefik settings) {
-        return new ForeignRouters(config, settings).all();
+        ForeignRouters http = new ForeignRouters(config, settings);
+        Set<String> secure = http.ours.isEmpty()
+                ? Set.of(settings.httpsEntryPoint().orElse(TlsEntryPoints.USUAL))
+                : http.ours.stream().map(EntryPoint::name).collect(Collectors.toSet());
+        return Stream.concat(
+                        http.all().stream(),
+                        new GuardedTcpRouters(config, secure).all().distinct())
+                .toList();
     }
 
     /**

@@ -325,6 +325,10 @@ final class RouterPlanner {
             return "Outrider does not know its key " + String.join(", ", router.unknownKeys())
                     + ", which may keep visitors out; upgrade Outrider, or give the service in services.yaml middlewares: [] if everybody may see it";
         }
+        if (router.tcpGuard().isPresent()) {
+            return "it has " + router.tcpGuard().get()
+                    + ", and Traefik would prefer Outrider's router to it; give the service in services.yaml a login, or middlewares: [] if everybody may see it";
+        }
         List<String> named = router.middlewares();
         return "to have Outrider serve it too, give the service in services.yaml middlewares: "
                 + (named.isEmpty() ? "[] if everybody may see it" : named + ", or [] if everybody may see it");
