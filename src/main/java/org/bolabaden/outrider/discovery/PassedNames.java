@@ -122,12 +122,16 @@ final class PassedNames {
                         .findFirst()
                         .map(address -> new Endpoint(HostResolver.text(address), edge.port())),
                 nodeOffers.passed(),
-                nodeOffers.routes().stream()
-                        .filter(route -> claimed.contains(route.host()) && TcpNames.servesHttps(route))
-                        .map(OfferedRoute::host)
-                        .collect(Collectors.toSet()),
+                httpsHosts(nodeOffers).filter(claimed::contains).collect(Collectors.toSet()),
                 nodeOffers.facts().map(facts -> facts.doors().toString()).orElse(""),
                 nodeOffers.facts().filter(EdgeFacts::quiet).isPresent());
+    }
+
+    /** Returns the hosts for which the node has an HTTPS router, whether it shares that router or keeps it at home. */
+    private static Stream<String> httpsHosts(NodeOffers nodeOffers) {
+        return Stream.concat(
+                nodeOffers.routes().stream().filter(TcpNames::servesHttps).map(OfferedRoute::host),
+                nodeOffers.home().stream().filter(TcpNames::servesHttps).map(NodeOffers.HomeRouter::host));
     }
 
     /**

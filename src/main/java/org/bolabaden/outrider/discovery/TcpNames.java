@@ -32,13 +32,17 @@ record TcpNames(Set<String> hosts) {
     }
 
     /**
-     * Returns true if this node has an HTTPS router for the host that Traefik prefers to a TCP router. The host's TLS
+     * Returns true if a node has an HTTPS router for the host that Traefik prefers to a TCP router. The host's TLS
      * connections are then not passed through to the node that claims them.
      */
     private static boolean outranks(HostOffers host, NameClaim claim, NodeName self) {
-        return host.homeOf(self).stream().anyMatch(router -> router.schemes().contains(EdgeScheme.HTTPS))
-                || (claim.kind() == NameClaim.Kind.TCP ? host.allRoutes() : host.routesOf(self).stream())
-                        .anyMatch(TcpNames::servesHttps);
+        boolean ofAnyNode = claim.kind() == NameClaim.Kind.TCP;
+        return (ofAnyNode ? host.allHome() : host.homeOf(self).stream()).anyMatch(TcpNames::servesHttps)
+                || (ofAnyNode ? host.allRoutes() : host.routesOf(self).stream()).anyMatch(TcpNames::servesHttps);
+    }
+
+    static boolean servesHttps(NodeOffers.HomeRouter router) {
+        return router.schemes().contains(EdgeScheme.HTTPS);
     }
 
     static boolean servesHttps(OfferedRoute route) {

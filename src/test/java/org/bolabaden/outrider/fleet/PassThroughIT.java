@@ -102,7 +102,8 @@ class PassThroughIT {
         Sites.publish(birch, "wiki");
         for (FleetNode node : fleet.nodes()) {
             int other = (fleet.nodes().indexOf(node) + 1) % 3 + 1;
-            for (String site : List.of("card" + other, "store" + other)) {
+            for (String site : List.of(
+                    "card" + other, "store" + other, "store" + (fleet.nodes().indexOf(node) + 1))) {
                 Visit reused = Visit.of(Sites.url("wiki")).with("Host", site + ".example.org");
 
                 fleet.visitor(Source.STRANGER).awaitStatus(421, node, reused);
@@ -169,6 +170,66 @@ class PassThroughIT {
     }
 
     @Test
+    void aTcpRouterDoesNotGetTheNameThatAnotherNodeKeepsForVisitorsWithACertificate() {
+        alder.label("badge", """
+                http:
+                  middlewares: {badge: {headers: {customRequestHeaders: {X-Outrider-Copies: this-node-only}}}}
+                  routers: {badge: {rule: 'Host(`badge.example.org`)', tls: {options: visitors}, service: badge, middlewares: [badge]}}
+                  services: {badge: %s}
+                """.formatted(alder.service("badge")));
+        Sites.awaitHeard(fleet, alder, cedar);
+
+        PassedSites.publish(birch, "badge", "", "tls: {}", PassedSites.address(birch, "badge", false));
+
+        PassedSites.awaitReason(cedar, "badge", "a router of alder takes the same name");
+        assertThat(ask(Source.STRANGER, cedar, Visit.of(Sites.url("badge"))).reachedContainer())
+                .isFalse();
+    }
+
+    /** It comes late, because a later services.yaml without these services would be held. */
+    @Test
+    @Order(Order.DEFAULT + 1)
+    void aServiceOfServicesYamlDoesNotGoRoundTheListOfATcpRouter() {
+        PassedSites.publish(
+                birch, "safe", "", "tls: {}, middlewares: [safe-lan]", PassedSites.address(birch, "safe", false));
+        Reports.eventually(() -> assertThat(
+                        ask(Source.LAN, cedar, Visit.of(Sites.url("safe"))).container())
+                .isEqualTo("safe"));
+
+        fleet.services(
+                "discovery: {}\nhttp: {safe.example.org: {backends: ['%1$s']}, written.example.org: {backends: ['%1$s']}}"
+                        .formatted("birch:" + EchoApplication.PORT));
+
+        fleet.visitor(Source.STRANGER).awaitStatus(200, birch, Sites.url("written"));
+        assertThat(ask(Source.STRANGER, birch, Visit.of(Sites.url("safe"))).reachedContainer())
+                .isFalse();
+        assertThat(ask(Source.LAN, birch, Visit.of(Sites.url("safe"))).container())
+                .isEqualTo("safe");
+        assertThat(birch.outrider().log()).contains("your TCP router 'safe@file'");
+    }
+
+    @Test
+    void aCopyWithoutTheAddressListDoesNotStandInForTheOwner() {
+        WebServer first = alder.serveContainers(9101);
+        PassedSites.publish(alder, "vault", "", "tls: {}, middlewares: [vault-lan]", "127.0.0.1:9101");
+        Reports.eventually(() -> assertThat(
+                        ask(Source.LAN, cedar, Visit.of(Sites.url("vault"))).seen("node"))
+                .isEqualTo("alder"));
+        PassedSites.publish(birch, "vault", "", "tls: {}", PassedSites.address(birch, "vault", false));
+        PassedSites.awaitServed(fleet, birch, "vault", birch);
+
+        first.close();
+        Sites.awaitHeard(fleet, birch, cedar);
+        Sites.awaitHeard(fleet, alder, cedar);
+
+        assertThat(PassedSites.entry(cedar, "vault").path("nodes").toString())
+                .contains("alder")
+                .doesNotContain("birch");
+        assertThat(ask(Source.STRANGER, cedar, Visit.of(Sites.url("vault"))).reachedContainer())
+                .isFalse();
+    }
+
+    @Test
     void twinsFailOverWhenTheFirstStopsListeningAndWhenItsRouterGoes() {
         WebServer first = alder.serveContainers(9100);
         PassedSites.publish(alder, "cache", "", "tls: {}", "127.0.0.1:9100");
@@ -206,7 +267,7 @@ class PassThroughIT {
     }
 
     @Test
-    @Order(Order.DEFAULT + 1)
+    @Order(Order.DEFAULT + 2)
     void aTwinTakesOverFromADeadTraefikAndNoNameIsPassedToOneThatIgnoresTheAddress() {
         PassedSites.publish(birch, "queue");
         PassedSites.awaitServed(fleet, alder, "queue", birch);

@@ -13,6 +13,20 @@ import java.util.stream.Stream;
  * @param others the other nodes that claim the name, in the order of preference
  */
 record NameChoice(SniName name, Optional<NameClaim> own, List<Claimant> others, OwnNames local, PassFleet fleet) {
+    /**
+     * Chooses among the claimants that may stand in for the name's owner: this node if it has the name, and else the first
+     * claimant. A guarded owner that is down or out of reach is not replaced by a container that lets in other clients.
+     */
+    static NameChoice among(
+            SniName name, Optional<NameClaim> own, List<Claimant> all, OwnNames local, PassFleet fleet) {
+        Optional<NameClaim> owner = fleet.isRefused(fleet.self(), name) || own.isEmpty()
+                ? all.stream().findFirst().map(Claimant::claim)
+                : own;
+        List<Claimant> twins = all.stream()
+                .filter(other -> owner.orElseThrow().mayBeReplacedBy(other.claim()))
+                .toList();
+        return new NameChoice(name, own, twins, local, fleet);
+    }
 
     /**
      * Returns true if a local container gets the connections for this TLS server name. With a TCP router, a serving

@@ -1,6 +1,8 @@
 package org.bolabaden.outrider.discovery.passthrough;
 
 import java.time.Instant;
+import java.util.List;
+import org.bolabaden.outrider.traefik.model.Rule;
 
 /**
  * A node's statement that its Traefik has routers for a server name.
@@ -9,6 +11,7 @@ import java.time.Instant;
  * @param condition what their rules ask besides the name, such as {@code ALPN(`h2`)}; empty if they ask nothing else
  * @param entryPoint the node's name for the entry point
  * @param internal whether that entry point is bound to a private address, and is not the one for visitors
+ * @param guards the address lists and other guards of these routers as a sorted list of texts; equal for twins
  */
 public record NameClaim(
         SniName name,
@@ -19,7 +22,11 @@ public record NameClaim(
         int priority,
         String entryPoint,
         boolean internal,
-        Instant since) {
+        Instant since,
+        List<String> guards) {
+    public NameClaim {
+        guards = List.copyOf(guards);
+    }
 
     /** The kinds of router that can have a server name. If a name has both, Traefik takes the first kind. */
     public enum Kind {
@@ -40,6 +47,16 @@ public record NameClaim(
         OWN
     }
 
+    /** Returns true if that claim may get the connections in this one's place, because it lets in nobody whom this one refuses. */
+    boolean mayBeReplacedBy(NameClaim other) {
+        boolean byAddress = !condition.isEmpty() && Rule.readOrGuess(rule()).usesClientIp();
+        boolean guarded = kind == Kind.CLIENT_CERTIFICATE || !guards.isEmpty() || byAddress;
+        return !guarded
+                || (kind == other.kind
+                        && guards.equals(other.guards)
+                        && (!byAddress || condition.equals(other.condition)));
+    }
+
     boolean isShared() {
         return standing == Standing.SERVING || standing == Standing.DOWN;
     }
@@ -55,7 +72,7 @@ public record NameClaim(
         return "HostSNI(`" + name.host() + "`)";
     }
 
-    NameClaim with(Standing other, Instant first) {
-        return new NameClaim(name, kind, other, router, condition, priority, entryPoint, internal, first);
+    public NameClaim with(Standing other, Instant first) {
+        return new NameClaim(name, kind, other, router, condition, priority, entryPoint, internal, first, guards);
     }
 }

@@ -87,10 +87,17 @@ record NameRouting(NameChoice choice, Leases leases, Set<NodeName> granted, Port
     Optional<PassedRouters.Misdirected> misdirected() {
         String host = choice.name().host();
         return foreign()
-                .filter(owner -> owner.claim().condition().isEmpty())
-                .flatMap(owner -> owner.claim().kind() == NameClaim.Kind.TCP ? choice.entryPoint() : forCertificate())
+                .map(Claimant::claim)
+                .or(() -> choice.own().filter(NameRouting::isSharedBesideSites))
+                .filter(claim -> claim.condition().isEmpty())
+                .flatMap(claim -> claim.kind() == NameClaim.Kind.TCP ? choice.entryPoint() : forCertificate())
                 .map(at ->
                         new PassedRouters.Misdirected(choice.name().toString(), host, at.aboveHttps(host), at.name()));
+    }
+
+    /** Returns true for a TCP router of this node at the entry point where browsers have connections to its other hosts. */
+    private static boolean isSharedBesideSites(NameClaim own) {
+        return own.isShared() && own.kind() == NameClaim.Kind.TCP && own.name().port() == SniName.VISITORS;
     }
 
     /**

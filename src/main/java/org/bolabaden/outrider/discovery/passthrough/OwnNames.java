@@ -91,7 +91,12 @@ public final class OwnNames {
                         highest.priority(),
                         at.name(),
                         at.isInternal(),
-                        Instant.EPOCH));
+                        Instant.EPOCH,
+                        routers.stream()
+                                .flatMap(faults::guards)
+                                .distinct()
+                                .sorted()
+                                .toList()));
         containers.put(
                 name, routers.stream().flatMap(faults::containers).distinct().toList());
         routers.stream()

@@ -29,7 +29,7 @@ public record PassFleet(
      * Another node, with the TLS server names that it offers for passing through.
      *
      * @param edge the IP address and port of its entry point for visitors; empty while its name is not resolved
-     * @param httpsHosts the claimed hosts for which it offers an HTTPS route
+     * @param httpsHosts the claimed hosts for which it has an HTTPS router, shared or not
      * @param settings a text that changes with the settings of its entry points for visitors
      * @param quiet whether its Traefik logs nothing for a test connection
      */

@@ -34,7 +34,7 @@ final class PassPlan {
         this.choices = Stream.concat(own.keySet().stream(), others.keySet().stream())
                 .distinct()
                 .sorted()
-                .map(name -> new NameChoice(
+                .map(name -> NameChoice.among(
                         name, Optional.ofNullable(own.get(name)), others.getOrDefault(name, List.of()), local, fleet))
                 .toList();
     }

@@ -36,17 +36,23 @@ public final class PassedJson {
 
     public static void write(PassedOffers offers, ObjectNode into) {
         ArrayNode claims = into.putArray("claims");
-        offers.claims()
-                .forEach(claim -> write(claim.name(), claims)
-                        .put("kind", word(claim.kind()))
-                        .put("standing", word(claim.standing()))
-                        .put("router", claim.router())
-                        .put("condition", claim.condition())
-                        .put("priority", claim.priority())
-                        .put("entry_point", claim.entryPoint())
-                        .put("internal", claim.internal())
-                        .put("since", claim.since().toEpochMilli()));
+        offers.claims().forEach(claim -> write(claim, write(claim.name(), claims)));
         write(offers.leases(), into);
+    }
+
+    private static void write(NameClaim claim, ObjectNode into) {
+        into.put("kind", word(claim.kind()))
+                .put("standing", word(claim.standing()))
+                .put("router", claim.router())
+                .put("condition", claim.condition())
+                .put("priority", claim.priority())
+                .put("entry_point", claim.entryPoint())
+                .put("internal", claim.internal())
+                .put("since", claim.since().toEpochMilli());
+        claim.guards()
+                .forEach(guard -> into.withObjectProperty("notes")
+                        .withArrayProperty("guards")
+                        .add(guard));
     }
 
     static void write(Leases leases, ObjectNode into) {
@@ -109,7 +115,11 @@ public final class PassedJson {
                 from.path("priority").asInt(),
                 printable(from.path("entry_point")),
                 from.path("internal").asBoolean(),
-                Instant.ofEpochMilli(from.path("since").asLong()));
+                Instant.ofEpochMilli(from.path("since").asLong()),
+                from.at("/notes/guards")
+                        .valueStream()
+                        .map(PassedJson::printable)
+                        .toList());
     }
 
     private static Stream<JsonNode> named(JsonNode list) {

@@ -23,6 +23,11 @@ public final class PassedOffers {
         return claims;
     }
 
+    /** Returns these offers with other claims. */
+    public PassedOffers with(List<NameClaim> others) {
+        return new PassedOffers(others, leases);
+    }
+
     Leases leases() {
         return leases;
     }

@@ -3,12 +3,14 @@ package org.bolabaden.outrider.discovery.passthrough;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.HostName;
 import org.bolabaden.outrider.traefik.model.ChainResolver;
 import org.bolabaden.outrider.traefik.model.Element;
 import org.bolabaden.outrider.traefik.model.KeyTree;
+import org.bolabaden.outrider.traefik.model.Middleware;
 import org.bolabaden.outrider.traefik.model.Passage;
 import org.bolabaden.outrider.traefik.model.Protocol;
 import org.bolabaden.outrider.traefik.model.Router;
@@ -57,6 +59,23 @@ record RouterFaults(TraefikConfig config, ChainResolver chains, Optional<String>
                 .findFirst()
                 .map(element -> element.name() + " has a key that Outrider does not know ("
                         + String.join(", ", element.unknownKeys()) + ")");
+    }
+
+    /** Describes what keeps clients away from the router's container, without the settings in which twins may differ. */
+    Stream<String> guards(Router router) {
+        Stream<String> middlewares = passages(router)
+                .flatMap(passage -> passage.middlewares().stream())
+                .filter(Middleware::guards)
+                .map(guard -> Stream.concat(
+                                Stream.of(guard.type().replace("ipwhitelist", "ipallowlist")),
+                                guard.settings().at("sourceRange").texts().stream()
+                                        .sorted())
+                        .collect(Collectors.joining(" ")));
+        Stream<String> certificate = router.tlsOptions().stream()
+                .flatMap(name -> Stream.ofNullable(config.tlsOptions().get(name)))
+                .filter(options -> router.protocol() == Protocol.TCP && options.asksForClientCertificate())
+                .map(_ -> "a client certificate");
+        return Stream.concat(middlewares, certificate);
     }
 
     /** Returns true if Traefik has no server for the router, or considers all of them down. */

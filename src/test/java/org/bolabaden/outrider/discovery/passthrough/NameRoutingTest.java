@@ -118,9 +118,37 @@ class NameRoutingTest {
     }
 
     @Test
+    void theOwnerOfATcpRouterAnswers421Too() {
+        assertThat(new VisitedNode(traefik().tcp("store", ""))
+                        .outcome()
+                        .routers()
+                        .misdirected())
+                .singleElement()
+                .matches(router -> router.host().equals(HOST));
+    }
+
+    @Test
+    void aSilentOwnerWithClientCertificatesIsNotReplacedByATcpRouter() {
+        VisitedNode node = hearing(traefik(), certificateClaim(Standing.SERVING))
+                .hears(VisitedNode.SECOND, tcpClaim(Standing.SERVING))
+                .getsNoAnswerFrom(FIRST);
+
+        assertThat(node.shown().servedBy()).hasValue(FIRST);
+    }
+
+    @Test
     void aNameThatIsPassedOnlyForSomeConnectionsGetsNo421() {
         NameClaim claim = new NameClaim(
-                STORE, Kind.TCP, Standing.SERVING, "store@docker", "ALPN(`imap`)", 10, "https", false, Instant.EPOCH);
+                STORE,
+                Kind.TCP,
+                Standing.SERVING,
+                "store@docker",
+                "ALPN(`imap`)",
+                10,
+                "https",
+                false,
+                Instant.EPOCH,
+                List.of());
 
         assertThat(hearing(traefik(), claim).router().rule())
                 .isEqualTo("HostSNI(`store.example.org`) && (ALPN(`imap`))");

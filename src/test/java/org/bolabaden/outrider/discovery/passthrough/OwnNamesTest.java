@@ -8,6 +8,7 @@ import static org.bolabaden.outrider.discovery.passthrough.NodeTraefik.WEBSECURE
 import static org.bolabaden.outrider.discovery.passthrough.NodeTraefik.traefik;
 
 import java.time.Instant;
+import java.util.List;
 import org.bolabaden.outrider.discovery.passthrough.NameClaim.Kind;
 import org.bolabaden.outrider.discovery.passthrough.NameClaim.Standing;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,8 @@ class OwnNamesTest {
                         9,
                         "websecure",
                         false,
-                        Instant.EPOCH));
+                        Instant.EPOCH,
+                        List.of()));
         assertThat(names.kept()).isEmpty();
     }
 

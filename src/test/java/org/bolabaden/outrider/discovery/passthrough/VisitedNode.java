@@ -51,12 +51,22 @@ final class VisitedNode {
     }
 
     static NameClaim tcpClaim(SniName name, Standing standing, int priority) {
-        return new NameClaim(name, Kind.TCP, standing, "store@docker", "", priority, "https", false, Instant.EPOCH);
+        return new NameClaim(
+                name, Kind.TCP, standing, "store@docker", "", priority, "https", false, Instant.EPOCH, List.of());
     }
 
     static NameClaim certificateClaim(Standing standing) {
         return new NameClaim(
-                STORE, Kind.CLIENT_CERTIFICATE, standing, "store@docker", "", 10, "https", false, Instant.EPOCH);
+                STORE,
+                Kind.CLIENT_CERTIFICATE,
+                standing,
+                "store@docker",
+                "",
+                10,
+                "https",
+                false,
+                Instant.EPOCH,
+                List.of());
     }
 
     static Endpoint edgeOf(NodeName node) {
