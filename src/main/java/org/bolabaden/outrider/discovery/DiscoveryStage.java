@@ -193,7 +193,7 @@ public final class DiscoveryStage implements Stage, CauseSource {
 
     /** Returns this node's offers to its peers, or empty if discovery is off or Traefik was not read yet. */
     public Optional<NodeOffers> own() {
-        return files.get().settings().discovery().flatMap(wanted -> ownOffers());
+        return files.get().settings().discovery().flatMap(wanted -> ownOffers()).map(fleet::published);
     }
 
     /** Returns the latest offers of every node, this one included. */
@@ -305,8 +305,12 @@ public final class DiscoveryStage implements Stage, CauseSource {
 
     private void gather(Configuration now) {
         links.look(merged.choices());
-        if (fleet.update(now, peerOffers.get(), ownOffers(), clock.instant())) {
+        Optional<NodeOffers> told = own();
+        if (fleet.update(now, peerOffers.get(), ownOffers(), owners.dead(), clock.instant())) {
             prover.worker().wake();
+            if (!own().equals(told)) {
+                newsListener.run();
+            }
         }
         offers.followNames();
         authorities.update(now.settings(), prover.known());

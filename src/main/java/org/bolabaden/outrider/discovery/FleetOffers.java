@@ -3,12 +3,14 @@ package org.bolabaden.outrider.discovery;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
@@ -27,8 +29,12 @@ final class FleetOffers {
     private final SilentNodes silent = new SilentNodes();
     private final LastResult<Set<NodeName>> peers = new LastResult<>();
     private final LastResult<NodeName> ownName = new LastResult<>();
+    private final LastResult<List<RememberedAge>> told = new LastResult<>();
     private volatile Map<NodeName, NodeOffers> byNode;
+    private volatile FleetAges ages = FleetAges.NONE;
+    private volatile UnaryOperator<NodeOffers> published = UnaryOperator.identity();
     private Map<NodeName, NodeOffers> saved;
+    private boolean stateless;
 
     /**
      * Restores the offers that an earlier process saved.
@@ -41,6 +47,7 @@ final class FleetOffers {
                 new StateFile(events, "after a restart, services of nodes that are out of reach would not be known");
         this.saved = restore(events);
         this.byNode = renaming.apply(saved);
+        this.stateless = saved.isEmpty();
     }
 
     private Map<NodeName, NodeOffers> restore(EventSink events) {
@@ -63,26 +70,57 @@ final class FleetOffers {
      *
      * @param heard the offers of each peer that answered; empty for a peer that answered without offers
      * @param own this node's offers; empty until its Traefik was read
+     * @param dead since when each dead node has been silent
      */
     boolean update(
-            Configuration files, Map<NodeName, Optional<NodeOffers>> heard, Optional<NodeOffers> own, Instant now) {
+            Configuration files,
+            Map<NodeName, Optional<NodeOffers>> heard,
+            Optional<NodeOffers> own,
+            Map<NodeName, Instant> dead,
+            Instant now) {
+        NodeName self = ownName.of(
+                List.of(files), () -> files.registry().nameOf(files.settings().node()));
+        Set<NodeName> longDead = dead.entrySet().stream()
+                .filter(node -> OfferHistory.isOver(node.getValue(), now))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
         Map<NodeName, NodeOffers> all = new TreeMap<>(byNode);
         all.keySet()
                 .retainAll(peers.of(
                         List.of(files),
                         () -> PeerList.of(files.settings(), files.registry()).keySet()));
         heard.forEach((node, offers) -> silent.holding(node, offers, Optional.ofNullable(all.get(node)), now)
-                .ifPresentOrElse(held -> all.put(node, held), () -> all.remove(node)));
-        own.ifPresent(offers -> all.put(
-                ownName.of(
-                        List.of(files),
-                        () -> files.registry().nameOf(files.settings().node())),
-                offers));
+                .ifPresentOrElse(
+                        held -> all.put(node, withFormerAges(node, held, longDead, now)), () -> all.remove(node)));
+        if (stateless) {
+            stateless = false;
+            ages = ages.losing(self, Map.of(), now);
+        }
+        ages = ages.toldBy(all.values().stream(), self, now);
+        own.ifPresent(offers -> all.put(self, ages.restored(self, offers)));
+        Set<NodeName> untold = new HashSet<>(longDead);
+        untold.add(self);
+        List<RememberedAge> remembered = told.of(List.of(Map.copyOf(all), untold), () -> FleetAges.toTell(all, untold));
+        published = offers -> ages.restored(self, offers).remembering(remembered);
+        all.computeIfPresent(self, (_, offers) -> offers.remembering(remembered));
         if (all.equals(byNode)) {
             return false;
         }
         byNode = all;
         return true;
+    }
+
+    private NodeOffers withFormerAges(NodeName node, NodeOffers offers, Set<NodeName> longDead, Instant now) {
+        NodeOffers before = byNode.get(node);
+        if (before != null && !longDead.contains(node)) {
+            ages = ages.hearing(node, before, offers, now);
+        }
+        return ages.restored(node, offers);
+    }
+
+    /** Returns this node's offers as its peers get them, with the ages that it has restored and those that it remembers for them. */
+    NodeOffers published(NodeOffers own) {
+        return published.apply(own);
     }
 
     /** Writes the offers to disk if they changed, or if the last write failed. */

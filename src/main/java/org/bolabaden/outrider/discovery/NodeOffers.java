@@ -25,6 +25,7 @@ import org.bolabaden.outrider.registry.NodeMark;
  * @param facts the settings that decide which hop may be used; empty if the node's release knows only the hop by
  *     headers
  * @param passed the names that other nodes pass through to it
+ * @param ages what it remembers for its peers: see {@link FleetAges}
  */
 public record NodeOffers(
         URI edge,
@@ -35,12 +36,14 @@ public record NodeOffers(
         List<HomeRouter> home,
         Optional<Duration> readTimeout,
         Optional<EdgeFacts> facts,
-        PassedOffers passed) {
+        PassedOffers passed,
+        List<RememberedAge> ages) {
 
     public NodeOffers {
         routes = List.copyOf(routes);
         closed = List.copyOf(closed);
         home = List.copyOf(home);
+        ages = List.copyOf(ages);
     }
 
     /** Creates the offers of a node that has no name to pass through. */
@@ -53,16 +56,25 @@ public record NodeOffers(
             List<HomeRouter> home,
             Optional<Duration> readTimeout,
             Optional<EdgeFacts> facts) {
-        this(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, PassedOffers.NONE);
+        this(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, PassedOffers.NONE, List.of());
     }
 
     NodeOffers with(PassedOffers names) {
-        return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names);
+        return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, names, ages);
+    }
+
+    NodeOffers withRoutes(List<OfferedRoute> others) {
+        return new NodeOffers(edge, plainEdge, entryPoints, others, closed, home, readTimeout, facts, passed, ages);
+    }
+
+    NodeOffers remembering(List<RememberedAge> others) {
+        return new NodeOffers(edge, plainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed, others);
     }
 
     /** Returns a copy of the offers with other edge URLs. */
     NodeOffers at(URI otherEdge, Optional<URI> otherPlainEdge) {
-        return new NodeOffers(otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed);
+        return new NodeOffers(
+                otherEdge, otherPlainEdge, entryPoints, routes, closed, home, readTimeout, facts, passed, ages);
     }
 
     /** Returns a copy that keeps the URLs and settings of the node's Traefik, and offers no routes. */
@@ -75,9 +87,7 @@ public record NodeOffers(
         if (!entryPoints.redirects()) {
             return this;
         }
-        List<OfferedRoute> served =
-                routes.stream().map(OfferedRoute::withoutRedirect).toList();
-        return new NodeOffers(edge, plainEdge, entryPoints, served, closed, home, readTimeout, facts, passed);
+        return withRoutes(routes.stream().map(OfferedRoute::withoutRedirect).toList());
     }
 
     /** Returns the URL of the node's entry point for that scheme; empty if it has none. */
@@ -107,7 +117,8 @@ public record NodeOffers(
                 home,
                 readTimeout,
                 facts.map(known -> known.with(links)),
-                passed);
+                passed,
+                ages);
     }
 
     /** Returns the settings of the node's entry point for that scheme; empty if it has none or does not report them. */

@@ -85,7 +85,8 @@ final class SharedServicesFixture {
                             home,
                             offers.readTimeout(),
                             facts,
-                            offers.passed()));
+                            offers.passed(),
+                            List.of()));
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.bolabaden.outrider.fleet.Reports.eventually;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -143,6 +144,49 @@ class OwnersIT {
         birch.unlabel("mail");
         eventually(() ->
                 assertThat(told(alder, "route_settled", "mail.example.org")).isOne());
+    }
+
+    @Test
+    void aCopyWithTheBouncerButWithoutTheLoginGetsNoVisitorOfAnotherNodeEvenWhileTheOwnerRestarts() {
+        String photos = """
+                http:
+                  routers: {photos: {rule: 'Host(`photos.example.org`)', service: photos, middlewares: [%s], tls: {}}}
+                  middlewares: {bouncer: {forwardAuth: {address: 'http://127.0.0.1:%d/'}}, staff: %s}
+                  services: {photos: %s}
+                """;
+        cedar.label("photos", photos.formatted("bouncer, staff", EchoApplication.PORT, LOGIN, cedar.service("photos")));
+        awaitAnswers("401", "photos", alder);
+
+        birch.label("photos", photos.formatted("bouncer", EchoApplication.PORT, LOGIN, birch.service("photos")));
+        eventually(() ->
+                assertThat(told(alder, "route_contested", "photos.example.org")).isOne());
+        Sites.awaitHeard(fleet, birch, alder);
+        assertThat(answers("photos", alder, cedar)).containsOnly("401");
+
+        cedar.unlabel("photos");
+        eventually(() ->
+                assertThat(told(alder, "route_lost", "photos.example.org")).isOne());
+        Sites.awaitHeard(fleet, cedar, alder);
+        assertThat(answers("photos", alder, cedar)).doesNotContain("birch");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void theFirstCopyKeepsItsTurnWhenItsNodeLosesItsState() throws IOException {
+        run(cedar, "books", "books", copies("one-at-a-time"), cedar.service("books"));
+        awaitAnswers("cedar", "books", alder);
+        run(birch, "books", "books", copies("one-at-a-time"), birch.service("books"));
+        Sites.awaitHeard(fleet, birch, alder);
+        awaitAnswers("cedar", "books", birch);
+
+        cedar.outrider().stop();
+        Files.move(cedar.directory().resolve("state"), cedar.directory().resolve("lost-state"));
+        cedar.outrider().start();
+
+        Sites.awaitHeard(fleet, cedar, alder);
+        Sites.awaitHeard(fleet, cedar, birch);
+        Sites.awaitHeard(fleet, birch, cedar);
+        assertThat(answers("books", alder, birch, cedar)).containsOnly("cedar");
     }
 
     @Test
