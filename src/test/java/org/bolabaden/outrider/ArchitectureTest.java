@@ -3,6 +3,7 @@ package org.bolabaden.outrider;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -146,6 +147,25 @@ class ArchitectureTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(ROOT + "render..", ROOT + "discovery..", ROOT + "traefik", "java.nio.file..")
+                .check(CLASSES);
+    }
+
+    @Test
+    void routerFileIsTheOnlyWriterOfOutridersOwnRouters() {
+        ArchRuleDefinition.noClasses()
+                .that()
+                .resideInAPackage(ROOT + "traefik..")
+                .and()
+                .haveNameNotMatching(".*[.](RouterFile|TraefikMemory)")
+                .should()
+                .callMethodWhere(
+                        DescribedPredicate.describe(
+                                "a file is written or deleted",
+                                call -> call.getTargetOwner().getSimpleName().equals("AtomicFile")
+                                        || (call.getTargetOwner().isEquivalentTo(Files.class)
+                                                && call.getName()
+                                                        .matches(
+                                                                "(write|delete|move|copy|create|newOutput|newBufferedWriter).*"))))
                 .check(CLASSES);
     }
 

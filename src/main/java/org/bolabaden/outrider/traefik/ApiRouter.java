@@ -3,18 +3,11 @@ package org.bolabaden.outrider.traefik;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import org.bolabaden.outrider.files.AtomicFile;
-import org.bolabaden.outrider.files.DraftDirectory;
 import org.bolabaden.outrider.registry.NodeSettings;
 import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
@@ -48,7 +41,7 @@ final class ApiRouter {
      * @param addresses this machine's addresses
      */
     void keep(Path rendered, NodeSettings.Traefik settings, List<InetAddress> addresses) throws IOException {
-        Path file = rendered.resolveSibling(ApiRouterFile.NAME);
+        Path file = RouterFile.API.beside(rendered);
         if (last.isEmpty() && Files.isReadable(file)) {
             entryPoints.resume(ApiRouterFile.entryPoints(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
         }
@@ -65,13 +58,13 @@ final class ApiRouter {
     }
 
     private void writeIfChanged(Path rendered, NodeSettings.Traefik settings) throws IOException {
-        Path file = rendered.resolveSibling(ApiRouterFile.NAME);
+        Path file = RouterFile.API.beside(rendered);
         Written next = new Written(
                 file,
                 ApiRouterFile.text(key, sources, entryPoints.names(settings), entryPoints.needsDefaults(), unlogged));
         if (!last.equals(Optional.of(next)) || !Files.exists(file)) {
             try {
-                write(file, rendered, next.text());
+                RouterFile.API.write(rendered, next.text());
             } catch (IOException refused) {
                 throw new IOException(RunningTraefik.ROUTER_NOT_WRITTEN + " in " + file.getParent(), refused);
             }
@@ -86,24 +79,6 @@ final class ApiRouter {
 
     /** Returns true if this or an earlier process has written the file. */
     static boolean exists(Path rendered) {
-        return Files.exists(rendered.resolveSibling(ApiRouterFile.NAME));
-    }
-
-    /** Writes a file with the group and permissions of the rendered file. */
-    static void write(Path file, Path rendered, String text) throws IOException {
-        DraftDirectory.makeBeside(file);
-        try (AtomicFile.Pending pending = AtomicFile.prepare(file, text.getBytes(StandardCharsets.UTF_8))) {
-            Set<PosixFilePermission> mode = new HashSet<>(PosixFilePermissions.fromString("rw-r--r--"));
-            if (Files.exists(rendered)) {
-                mode.retainAll(Files.getPosixFilePermissions(rendered));
-                try {
-                    Files.setAttribute(pending.path(), "unix:gid", Files.getAttribute(rendered, "unix:gid"));
-                } catch (FileSystemException notMember) {
-                    // Outrider is no member of the rendered file's group, so the new file keeps Outrider's own.
-                }
-            }
-            Files.setPosixFilePermissions(pending.path(), mode);
-            pending.commit();
-        }
+        return Files.exists(RouterFile.API.beside(rendered));
     }
 }

@@ -2,9 +2,9 @@ package org.bolabaden.outrider.traefik;
 
 import java.net.InetAddress;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import org.bolabaden.outrider.render.Quoting;
 import org.bolabaden.outrider.traefik.model.FileAdapter;
 
 /**
@@ -18,7 +18,7 @@ import org.bolabaden.outrider.traefik.model.FileAdapter;
  * </ul>
  */
 final class ApiRouterFile {
-    static final String NAME = "outrider-api.yaml";
+    static final String NAME = RouterFile.API.fileName();
 
     /**
      * The ALPN protocol that the TLS options of Outrider's API router prefer. A handshake that selects it shows that
@@ -51,24 +51,27 @@ final class ApiRouterFile {
      */
     static String text(
             ApiKey key, List<InetAddress> sources, List<String> entryPoints, boolean atDefaults, boolean unlogged) {
-        String more = unlogged ? "observability: {accessLogs: false}, " : "";
-        String named = entryPoints.isEmpty()
-                ? ""
-                : routers(":api:named", key, "entryPoints: " + list(entryPoints.stream()) + ", " + more);
-        return """
-                # Written by Outrider: its own way to Traefik's API. Host name and password are new at each start.
-                tls:
-                  options:
-                    ":api": {alpnProtocols: ["%s"]}
-                http:
-                  middlewares:
-                    ":api": {compress: {}}
-                    ":api:local": {ipAllowList: {sourceRange: %s, rejectStatusCode: %d}}
-                    ":api:password": {basicAuth: {users: ["%s"]}}
-                  routers:
-                """.formatted(ALPN, list(sources.stream().map(InetAddress::getHostAddress)), NOT_LOCAL, key.htpasswd())
-                + (atDefaults ? routers(":api", key, more) : "")
-                + named;
+        List<String> local = sources.stream().map(InetAddress::getHostAddress).toList();
+        RouterFileText file = new RouterFileText(
+                        "its own way to Traefik's API. Host name and password are new at each start.")
+                .define(Kind.TLS_OPTIONS, ":api", Map.of("alpnProtocols", List.of(ALPN)))
+                .define(Kind.HTTP_MIDDLEWARE, ":api", Map.of("compress", Map.of()))
+                .define(
+                        Kind.HTTP_MIDDLEWARE,
+                        ":api:local",
+                        Map.of("ipAllowList", Map.of("sourceRange", local, "rejectStatusCode", NOT_LOCAL)))
+                .define(
+                        Kind.HTTP_MIDDLEWARE,
+                        ":api:password",
+                        Map.of("basicAuth", Map.of("users", List.of(key.htpasswd()))));
+        Stream.concat(
+                        atDefaults ? routers(":api", key, OwnRouter.Route::atDefaultEntryPoints) : Stream.empty(),
+                        entryPoints.isEmpty()
+                                ? Stream.empty()
+                                : routers(":api:named", key, route -> route.at(entryPoints)))
+                .map(router -> unlogged ? router.with("observability", Map.of("accessLogs", false)) : router)
+                .forEach(file::add);
+        return file.text();
     }
 
     /** Returns the entry points that the text of such a file names. */
@@ -79,15 +82,13 @@ final class ApiRouterFile {
                 .toList();
     }
 
-    private static String routers(String name, ApiKey key, String keys) {
-        String common = keys + "rule: \"Host(`" + key.host() + "`)\", tls: {options: \":api\"}";
-        return """
-                    "%1$s": {%2$s, priority: 1000000, service: "api@internal", middlewares: [":api:local", ":api:password", ":api"]}
-                    "%1$s:off": {%2$s, priority: 999999, service: "noop@internal"}
-                """.formatted(name, common);
-    }
-
-    private static String list(Stream<String> texts) {
-        return texts.map(Quoting::yaml).collect(Collectors.joining(", ", "[", "]"));
+    private static Stream<OwnRouter> routers(String name, ApiKey key, Function<OwnRouter.Route, OwnRouter> listening) {
+        String rule = "Host(`" + key.host() + "`)";
+        return Stream.of(
+                        listening
+                                .apply(OwnRouter.http(name, rule, 1_000_000, "api@internal"))
+                                .with("middlewares", List.of(":api:local", ":api:password", ":api")),
+                        listening.apply(OwnRouter.http(name + ":off", rule, 999_999, "noop@internal")))
+                .map(router -> router.with("tls", Map.of("options", ":api")));
     }
 }

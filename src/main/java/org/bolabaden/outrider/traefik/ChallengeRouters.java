@@ -2,11 +2,10 @@ package org.bolabaden.outrider.traefik;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.Hops;
 import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.render.Quoting;
 
 /**
  * Writes outrider-acme.yaml: the Traefik routers that let a node pass an ACME HTTP-01 challenge, whichever node the
@@ -28,7 +27,8 @@ public final class ChallengeRouters {
     /** The path at which Traefik checks Outrider's health. */
     public static final String PING = "/ping";
 
-    private static final RouterFile FILE = new RouterFile("outrider-acme.yaml");
+    private static final String OWN_HANDLER = "acme-http@internal";
+    private static final int PRIORITY = 1_000_000;
 
     private ChallengeRouters() {}
 
@@ -48,7 +48,7 @@ public final class ChallengeRouters {
             boolean oldRules,
             boolean marked)
             throws IOException {
-        FILE.write(templates, text(entryPoints, relay, oldRules, marked));
+        RouterFile.CHALLENGES.keep(templates, text(entryPoints, relay, oldRules, marked));
     }
 
     /**
@@ -57,41 +57,27 @@ public final class ChallengeRouters {
      * @throws IOException when the file cannot be removed
      */
     public static void remove(List<NodeSettings.Template> templates) throws IOException {
-        FILE.remove(templates);
+        RouterFile.CHALLENGES.remove(templates);
     }
 
     private static String text(List<String> entryPoints, Endpoint relay, boolean oldRules, boolean marked) {
         String header = oldRules ? "Headers" : "Header";
         String ofNode = marked ? " && " + header + "Regexp(`" + Hops.MARK + "`, `^" + Hops.MARK_PREFIX + "`)" : "";
-        return """
-                # Written by Outrider: challenges of HTTP-01 are answered for all nodes.
-                http:
-                  routers:
-                    ":acme":
-                      rule: "PathPrefix(`%1$s`) && !(%7$sRegexp(`%2$s`, `.`)%8$s)"
-                      priority: 1000000
-                      entryPoints: [%4$s]
-                      service: ":acme"
-                    ":acme:here":
-                      rule: "PathPrefix(`%1$s`) && %7$s(`%2$s`, `%3$s`)%8$s"
-                      priority: 1000000
-                      entryPoints: [%4$s]
-                      service: "acme-http@internal"
-                  services:
-                    ":acme":
-                      failover: {service: ":acme:all", fallback: "acme-http@internal"}
-                    ":acme:all":
-                      loadBalancer:
-                        servers: [{url: "http://%5$s"}]
-                        healthCheck: {path: "%6$s", interval: "3s", timeout: "2s"}
-                """.formatted(
-                        PATH,
-                        HEADER,
-                        OF_TRAEFIK,
-                        entryPoints.stream().map(Quoting::yaml).collect(Collectors.joining(", ")),
-                        relay,
-                        PING,
-                        header,
-                        ofNode);
+        String path = "PathPrefix(`" + PATH + "`) && ";
+        String ofVisitor = path + "!(" + header + "Regexp(`" + HEADER + "`, `.`)" + ofNode + ")";
+        String ofOutrider = path + header + "(`" + HEADER + "`, `" + OF_TRAEFIK + "`)" + ofNode;
+        Map<String, Object> balancer = Map.of(
+                "servers", List.of(Map.of("url", "http://" + relay)),
+                "healthCheck", Map.of("path", PING, "interval", "3s", "timeout", "2s"));
+        return new RouterFileText("challenges of HTTP-01 are answered for all nodes.")
+                .add(OwnRouter.http(":acme", ofVisitor, PRIORITY, ":acme").at(entryPoints))
+                .add(OwnRouter.http(":acme:here", ofOutrider, PRIORITY, OWN_HANDLER)
+                        .at(entryPoints))
+                .define(
+                        Kind.HTTP_SERVICE,
+                        ":acme",
+                        Map.of("failover", Map.of("service", ":acme:all", "fallback", OWN_HANDLER)))
+                .define(Kind.HTTP_SERVICE, ":acme:all", Map.of("loadBalancer", balancer))
+                .text();
     }
 }

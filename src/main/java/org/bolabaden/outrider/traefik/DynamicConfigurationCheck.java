@@ -116,6 +116,31 @@ public final class DynamicConfigurationCheck implements OutputCheck {
         return findings.values().stream().flatMap(own -> own.lines().stream()).toList();
     }
 
+    /**
+     * Checks a {@link RouterFile}. Its names are Outrider's own and it refers to no other file, so it is read alone. Its maker has
+     * chosen the rule syntax of the running Traefik, so either syntax passes.
+     */
+    static List<String> problemsOfOwn(Path file, String text) {
+        List<String> problems = problemsAlone(file, text, TraefikDialect.USUAL);
+        return problems.isEmpty()
+                        || problemsAlone(file, text, new TraefikDialect(TraefikDialect.USUAL.version(), true))
+                                .isEmpty()
+                ? List.of()
+                : problems;
+    }
+
+    private static List<String> problemsAlone(Path file, String text, TraefikDialect dialect) {
+        FileFindings findings = new FileFindings(file);
+        ProvidedFile.read(file, text, findings).ifPresent(read -> {
+            ShapeCheck.check(read.root(), dialect.version(), findings);
+            if (findings.lines().isEmpty()) {
+                new DynamicConfigurationCheck()
+                        .judge(read, new ProviderDirectory(List.of(), true), true, dialect, findings);
+            }
+        });
+        return findings.lines();
+    }
+
     @Override
     public List<String> lost(String before, String after) {
         if (OutputCheck.isOurs(before)) {

@@ -2,12 +2,12 @@ package org.bolabaden.outrider.traefik;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.render.Quoting;
 
 /**
  * Writes the Traefik routers with which nodes test their connections to each other, in a file of their own.
@@ -43,7 +43,7 @@ public final class HopRouters {
     /** An address that no machine has (RFC 5737). */
     public static final String MADE_UP = "192.0.2.77";
 
-    private static final RouterFile FILE = new RouterFile("outrider-hop.yaml");
+    private static final int PRIORITY = 1_000_000;
 
     private HopRouters() {}
 
@@ -66,7 +66,7 @@ public final class HopRouters {
             List<String> nodes,
             Optional<Endpoint> listener)
             throws IOException {
-        FILE.write(templates, text(entryPoints, nodes, listener));
+        RouterFile.HOP.keep(templates, text(entryPoints, nodes, listener));
     }
 
     /**
@@ -75,7 +75,7 @@ public final class HopRouters {
      * @throws IOException when the file cannot be removed
      */
     public static void remove(List<NodeSettings.Template> templates) throws IOException {
-        FILE.remove(templates);
+        RouterFile.HOP.remove(templates);
     }
 
     private static String text(List<String> entryPoints, List<String> nodes, Optional<Endpoint> listener) {
@@ -83,28 +83,19 @@ public final class HopRouters {
                         Stream.of("HostSNI(`" + DOOR + "`)", from(SOURCE, MADE_UP)),
                         nodes.stream().map(node -> from(NODE, node)))
                 .collect(Collectors.joining(" || "));
-        return "# Written by Outrider: with these routers the nodes prove their ways to each other.\ntcp:\n  routers:\n"
-                + router("proof", rule, entryPoints)
-                + listener.map(any -> router("listener", "HostSNI(`" + LISTENER + "`)", entryPoints))
-                        .orElse("")
-                + "  services:\n    \":hop:proof\": {loadBalancer: {servers: []}}\n"
-                + listener.map(bind ->
-                                "    \":hop:listener\": {loadBalancer: {servers: [{address: \"" + bind + "\"}]}}\n")
-                        .orElse("");
+        RouterFileText file = new RouterFileText("with these routers the nodes prove their ways to each other.");
+        add(file, ":hop:proof", rule, entryPoints, List.of());
+        listener.ifPresent(bind -> add(
+                file, ":hop:listener", "HostSNI(`" + LISTENER + "`)", entryPoints, List.of(Map.of("address", bind))));
+        return file.text();
     }
 
     private static String from(String name, String address) {
         return "(HostSNI(`" + name + "`) && ClientIP(`" + address + "`))";
     }
 
-    private static String router(String name, String rule, List<String> entryPoints) {
-        return """
-                    ":hop:%1$s":
-                      rule: "%2$s"
-                      priority: 1000000
-                      entryPoints: [%3$s]
-                      tls: {passthrough: true}
-                      service: ":hop:%1$s"
-                """.formatted(name, rule, entryPoints.stream().map(Quoting::yaml).collect(Collectors.joining(", ")));
+    private static void add(RouterFileText file, String name, String rule, List<String> entryPoints, List<?> servers) {
+        file.add(OwnRouter.tcp(name, rule, PRIORITY, name).at(entryPoints).passingTlsThrough())
+                .define(Kind.TCP_SERVICE, name, Map.of("loadBalancer", Map.of("servers", servers)));
     }
 }

@@ -7,11 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.Endpoint;
 import org.bolabaden.outrider.registry.NodeSettings;
-import org.bolabaden.outrider.render.Quoting;
 
 /**
  * The routers that pass connections through to other nodes, in a file of their own beside the rendered one. Every
@@ -27,9 +25,8 @@ import org.bolabaden.outrider.render.Quoting;
  */
 public record PassedRouters(
         List<Tcp> tcp, List<Misdirected> misdirected, Map<Integer, String> proofs, long mark, boolean oldRules) {
-    static final String NAME = "outrider-passed.yaml";
-
-    private static final RouterFile FILE = new RouterFile(NAME);
+    private static final String PREFIX = ":passed:";
+    private static final String MISDIRECTED = ":passed:misdirected";
     private static final String CLOSED = ":passed:closed:";
     private static final String TO = ":passed:to:";
     private static final int PROOF_PRIORITY = 1_000_000;
@@ -52,16 +49,16 @@ public record PassedRouters(
     /** Writes the text into Traefik's directory, or removes the file if there is no text. */
     public static void keep(List<NodeSettings.Template> templates, Optional<String> text) throws IOException {
         if (text.isPresent()) {
-            FILE.write(templates, text.get());
+            RouterFile.PASSED.keep(templates, text.get());
         } else {
-            FILE.remove(templates);
+            RouterFile.PASSED.remove(templates);
         }
     }
 
     /** Returns true if the file in Traefik's directory passes connections to another node. */
     public static boolean passesOn(List<NodeSettings.Template> templates) throws IOException {
         for (Path rendered : ProviderFiles.rendered(templates)) {
-            Path file = rendered.resolveSibling(NAME);
+            Path file = RouterFile.PASSED.beside(rendered);
             if (Files.exists(file) && Files.readString(file).contains(TO)) {
                 return true;
             }
@@ -90,16 +87,12 @@ public record PassedRouters(
     }
 
     public String text() {
-        return "# Written by Outrider: these connections are passed through to the nodes that have their names.\ntcp:\n"
-                + (hasTcpRouters() ? "  routers:\n" : "")
-                + Stream.concat(tcp.stream(), proofRouters()).map(this::router).collect(Collectors.joining())
-                + "  services:\n    \"" + CLOSED + mark + "\": {loadBalancer: {servers: []}}\n"
-                + tcp.stream()
-                        .flatMap(router -> router.owner().stream())
-                        .distinct()
-                        .map(PassedRouters::service)
-                        .collect(Collectors.joining())
-                + http();
+        RouterFileText file =
+                new RouterFileText("these connections are passed through to the nodes that have their names.");
+        file.define(Kind.TCP_SERVICE, CLOSED + mark, Map.of("loadBalancer", Map.of("servers", List.of())));
+        Stream.concat(tcp.stream(), proofRouters()).forEach(router -> add(router, file));
+        misdirected.forEach(router -> add(router, file));
+        return file.text();
     }
 
     private Stream<Tcp> proofRouters() {
@@ -113,61 +106,35 @@ public record PassedRouters(
                         Optional.empty()));
     }
 
-    private String router(Tcp router) {
-        return """
-                    ":passed:%s":
-                      rule: %s
-                      priority: %s
-                      entryPoints: [%s]
-                      tls: {passthrough: true}
-                      service: "%s"
-                """.formatted(
-                        router.name(),
-                        Quoting.yaml(router.rule()),
-                        router.priority(),
-                        Quoting.yaml(router.entryPoint()),
-                        router.owner().map(PassedRouters::serviceName).orElse(CLOSED + mark));
-    }
-
-    private static String serviceName(Endpoint owner) {
-        return TO + owner.host() + ":" + owner.port();
-    }
-
-    private static String service(Endpoint owner) {
-        return "    \"%s\": {loadBalancer: {proxyProtocol: {version: 2}, servers: [{address: \"%s\"}]}}\n"
-                .formatted(serviceName(owner), owner);
-    }
-
-    /** Returns the HTTP section. Its status 421 comes from an address list that matches no visitor. */
-    private String http() {
-        return misdirected.isEmpty()
-                ? ""
-                : "http:\n  routers:\n" + misdirected.stream().map(this::router).collect(Collectors.joining())
-                        + "  middlewares:\n    \":passed:misdirected\": {ipAllowList: {sourceRange: [\""
-                        + HopRouters.MADE_UP
-                        + "\"], rejectStatusCode: 421}}\n";
+    private void add(Tcp router, RouterFileText file) {
+        String service = router.owner()
+                .map(owner -> TO + owner.host() + ":" + owner.port())
+                .orElse(CLOSED + mark);
+        file.add(OwnRouter.tcp(PREFIX + router.name(), router.rule(), router.priority(), service)
+                .at(List.of(router.entryPoint()))
+                .passingTlsThrough());
+        router.owner()
+                .map(owner ->
+                        Map.of("proxyProtocol", Map.of("version", 2), "servers", List.of(Map.of("address", owner))))
+                .ifPresent(balancer -> file.define(Kind.TCP_SERVICE, service, Map.of("loadBalancer", balancer)));
     }
 
     /**
-     * Returns the YAML of an HTTP router that answers 421 (Misdirected Request) for a passed-through host.
-     *
-     * <p>It matches the host by {@code HostRegexp}, since a name in {@code Host} would no longer reach any TCP router.
-     * It also has a dummy {@code Host}, since a rule without one takes the connections of {@code HostSNI(`*`)}.
+     * Adds an HTTP router that answers 421 (Misdirected Request) for a passed-through host, by an address list that matches no
+     * visitor. It has a dummy {@code Host}, since a rule without one takes the connections of {@code HostSNI(`*`)}.
      */
-    private String router(Misdirected router) {
-        return """
-                    ":passed:%s":
-                      rule: "Host(`misdirected.outrider.invalid`) || HostRegexp(`^%s[.]?$`)"
-                      priority: %s
-                      entryPoints: [%s]
-                      tls: {}
-                      middlewares: [":passed:misdirected"]
-                      service: "noop@internal"
-                """.formatted(
-                                router.name(),
-                                router.host().replace(".", "[.]"),
-                                router.priority(),
-                                Quoting.yaml(router.entryPoint()))
-                + (oldRules ? "      ruleSyntax: \"v3\"\n" : "");
+    private void add(Misdirected router, RouterFileText file) {
+        String rule = "Host(`misdirected.outrider.invalid`) || " + OwnRouter.hostByPattern(router.host());
+        file.add(OwnRouter.http(PREFIX + router.name(), rule, router.priority(), "noop@internal")
+                        .at(List.of(router.entryPoint()))
+                        .withTls()
+                        .with("middlewares", List.of(MISDIRECTED))
+                        .inNewSyntax(oldRules))
+                .define(
+                        Kind.HTTP_MIDDLEWARE,
+                        MISDIRECTED,
+                        Map.of(
+                                "ipAllowList",
+                                Map.of("sourceRange", List.of(HopRouters.MADE_UP), "rejectStatusCode", 421)));
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.registry.CertificatePlaces;
 import org.bolabaden.outrider.registry.NodeSettings.Template;
@@ -24,13 +25,10 @@ import org.bolabaden.outrider.traefik.model.TraefikConfig;
 
 /** Reads the user's files in the directories to which Outrider writes for Traefik. Not thread-safe. */
 final class ProviderFiles {
-    private static final Set<String> OWN_FILES = Set.of(
-            CertificatePlaces.TRAEFIK_FILE,
-            ApiRouterFile.NAME,
-            OrderRouters.NAME,
-            "outrider-acme.yaml",
-            "outrider-hop.yaml",
-            PassedRouters.NAME);
+    private static final Set<String> OWN_FILES = Stream.concat(
+                    Stream.of(CertificatePlaces.TRAEFIK_FILE),
+                    Stream.of(RouterFile.values()).map(RouterFile::fileName))
+            .collect(Collectors.toUnmodifiableSet());
 
     private Map<Path, Optional<String>> texts = Map.of();
     private TraefikConfig config = TraefikConfig.EMPTY;

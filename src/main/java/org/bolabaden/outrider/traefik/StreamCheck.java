@@ -50,15 +50,16 @@ record StreamCheck(References references, FileFindings findings) {
             findings.add(line, what + " has " + service.entries().size() + " types, expected loadBalancer or weighted");
             return;
         }
-        service.table("loadBalancer").ifPresent(balancer -> servers(what, line, balancer));
+        service.table("loadBalancer").ifPresent(balancer -> servers(what, line, balancer, name.startsWith(":")));
         service.table("weighted")
                 .ifPresent(weighted ->
                         weighted.tables("services").forEach(child -> references.one(what, child, "name", kind)));
     }
 
-    private void servers(String what, int line, Table balancer) {
+    /** A service of Outrider's own may be without servers: that is how it makes Traefik close a connection. */
+    private void servers(String what, int line, Table balancer, boolean own) {
         List<Table> servers = balancer.tables("servers");
-        if (servers.isEmpty()) {
+        if (servers.isEmpty() && !own) {
             findings.add(line, what + " has no servers");
         }
         for (Table server : servers) {

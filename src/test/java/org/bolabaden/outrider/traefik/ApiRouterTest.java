@@ -258,7 +258,9 @@ class ApiRouterTest {
         }
         assertThat(file).doesNotExist();
 
-        ApiRouter.write(file, directory.resolve("outrider.yaml"), "# of an earlier process");
+        RouterFile.API.write(
+                directory.resolve("outrider.yaml"),
+                ApiRouterFile.text(ApiKey.random(), List.of(LOOPBACK), List.of(), true, false));
         for (int tries = 0; tries < 10; tries++) {
             assertThatThrownBy(() -> find(directory, nowhere))
                     .matches(failure -> TraefikApi.isSilence((IOException) failure));
