@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.bolabaden.outrider.files.StateFile;
 import org.bolabaden.outrider.observe.Event;
 import org.bolabaden.outrider.observe.EventSink;
@@ -30,6 +29,9 @@ final class FleetOffers {
     private final LastResult<Set<NodeName>> peers = new LastResult<>();
     private final LastResult<NodeName> ownName = new LastResult<>();
     private final LastResult<List<RememberedAge>> told = new LastResult<>();
+    // The nodes whose ages are forgotten. One that returns stays here until it has told its offers, which its first
+    // answer may lack.
+    private final Set<NodeName> longDead = new HashSet<>();
     private volatile Map<NodeName, NodeOffers> byNode;
     private volatile FleetAges ages = FleetAges.NONE;
     private volatile UnaryOperator<NodeOffers> published = UnaryOperator.identity();
@@ -80,18 +82,20 @@ final class FleetOffers {
             Instant now) {
         NodeName self = ownName.of(
                 List.of(files), () -> files.registry().nameOf(files.settings().node()));
-        Set<NodeName> longDead = dead.entrySet().stream()
-                .filter(node -> OfferHistory.isOver(node.getValue(), now))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+        dead.forEach((node, since) -> {
+            if (OfferHistory.isOver(since, now)) {
+                longDead.add(node);
+            }
+        });
         Map<NodeName, NodeOffers> all = new TreeMap<>(byNode);
         all.keySet()
                 .retainAll(peers.of(
                         List.of(files),
                         () -> PeerList.of(files.settings(), files.registry()).keySet()));
         heard.forEach((node, offers) -> silent.holding(node, offers, Optional.ofNullable(all.get(node)), now)
-                .ifPresentOrElse(
-                        held -> all.put(node, withFormerAges(node, held, longDead, now)), () -> all.remove(node)));
+                .ifPresentOrElse(held -> all.put(node, withFormerAges(node, held, now)), () -> all.remove(node)));
+        longDead.removeIf(node -> !dead.containsKey(node)
+                && heard.getOrDefault(node, Optional.empty()).isPresent());
         if (stateless) {
             stateless = false;
             ages = ages.losing(self, Map.of(), now);
@@ -110,7 +114,7 @@ final class FleetOffers {
         return true;
     }
 
-    private NodeOffers withFormerAges(NodeName node, NodeOffers offers, Set<NodeName> longDead, Instant now) {
+    private NodeOffers withFormerAges(NodeName node, NodeOffers offers, Instant now) {
         NodeOffers before = byNode.get(node);
         if (before != null && !longDead.contains(node)) {
             ages = ages.hearing(node, before, offers, now);

@@ -7,6 +7,8 @@ import static org.bolabaden.outrider.discovery.Offers.OTHER;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -14,9 +16,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bolabaden.outrider.discovery.ways.Links;
+import org.bolabaden.outrider.registry.Configuration;
 import org.bolabaden.outrider.registry.Copies;
 import org.bolabaden.outrider.registry.NodeMark;
+import org.bolabaden.outrider.registry.NodeName;
+import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** node1 has had a ledger for a day, and node2 has a younger standby. */
 class FleetAgesTest {
@@ -55,6 +63,29 @@ class FleetAgesTest {
 
         assertThat(since(ages.restored(HERE, offers(fresh, LEDGER.since(NOW.plusSeconds(5))))))
                 .isEqualTo(YESTERDAY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, true", "11, false"})
+    void aNodeThatWasDeadForLongIsANewMachineAlsoIfItsFirstAnswerHasNoOffers(
+            int minutesDead, boolean keepsItsAge, @TempDir Path directory) throws Exception {
+        Files.writeString(directory.resolve("watcher.yaml"), "node: node2\ndiscovery: {}\n");
+        Files.writeString(
+                directory.resolve("services.yaml"),
+                "version: 1\nnodes: {node1: {address: 10.8.0.1}, node2: {address: 10.8.0.2}}\n");
+        ConfigurationDirectory read = new ConfigurationDirectory(directory, Map.of());
+        Configuration files = new Configuration(read.settings(), read.registry(read.settings()), NOW);
+        FleetOffers standby = new FleetOffers(directory, event -> {}, restored -> restored);
+        Optional<NodeOffers> own = Optional.of(offers(NodeMark.random(), LEDGER));
+        Map<NodeName, Instant> dead = Map.of(HERE, NOW.minusSeconds(60L * minutesDead));
+
+        standby.update(files, Map.of(HERE, Optional.of(offers(MARK, LEDGER.since(YESTERDAY)))), own, dead, NOW);
+        standby.update(files, Map.of(HERE, Optional.empty()), own, Map.of(), NOW);
+        assertThat(standby.published(own.orElseThrow()).ages()).hasSize(keepsItsAge ? 1 : 0);
+        standby.update(
+                files, Map.of(HERE, Optional.of(offers(NodeMark.random(), LEDGER.since(NOW)))), own, Map.of(), NOW);
+
+        assertThat(since(standby.byNode().get(HERE))).isEqualTo(keepsItsAge ? YESTERDAY : NOW);
     }
 
     @Test
