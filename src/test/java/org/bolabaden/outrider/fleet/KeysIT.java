@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class KeysIT {
     private static final Pattern API_HOST = Pattern.compile("[0-9a-f]+\\.outrider\\.invalid");
-    private static final Pattern API_USER = Pattern.compile("\\w+:\\{SHA}[^\"]+");
+    /** The file has the braces around {@code SHA} as escapes. */
+    private static final Pattern API_HASH = Pattern.compile("(?<=SHA.u007d)[^\"]+");
     /** The password is in no file, so it is looked for by its form: bare, and as the value of {@code Authorization}. */
     private static final Pattern API_PASSWORD =
             Pattern.compile("\\b[0-9a-f]{48}\\b(?!\\.outrider\\.invalid)|b3V0cmlkZXI6");
@@ -61,7 +62,7 @@ class KeysIT {
                 """.formatted(RULE_KEY, alder.service("hook")));
         Sites.awaitHeard(fleet, alder, birch);
         Sites.awaitHeard(fleet, birch, alder);
-        fleet.nodes().forEach(node -> KEYS.add(find(API_USER, apiFile(node))));
+        fleet.nodes().forEach(node -> KEYS.add(find(API_HASH, apiFile(node))));
         KEYS.add(find(HOP_KEY, birch.haproxy().rendered()));
     }
 
@@ -171,7 +172,7 @@ class KeysIT {
         for (FleetNode node : fleet.nodes()) {
             Visit visit = Visit.of("https://" + find(API_HOST, apiFile(node)) + "/api/rawdata");
             String credentials = Base64.getEncoder()
-                    .encodeToString(find(API_USER, apiFile(node)).getBytes(UTF_8));
+                    .encodeToString(find(API_HASH, apiFile(node)).getBytes(UTF_8));
             try (Visitor local = node.visitor("127.0.0.1")) {
                 assertThat(local.askAt("127.0.0.1", visit).status()).isEqualTo(401);
                 assertThat(local.askAt("127.0.0.1", visit.with("Authorization", "Basic " + credentials))
