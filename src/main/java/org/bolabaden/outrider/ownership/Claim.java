@@ -80,10 +80,11 @@ public record Claim(
 
         /** Returns false if the guards differ in their address lists, or in the kinds and numbers of their middlewares. */
         public boolean letsInLike(Guard other) {
-            return allowed.equals(other.allowed)
-                    && (isNamed() && other.isNamed()
-                            ? NamedGuard.kinds(named).equals(NamedGuard.kinds(other.named))
-                            : !middleware.contradicts(other.middleware));
+            boolean bothNamed = isNamed() && other.isNamed();
+            boolean sameKinds = bothNamed
+                    ? NamedGuard.kinds(named).equals(NamedGuard.kinds(other.named))
+                    : !middleware.contradicts(other.middleware);
+            return allowed.equals(other.allowed) && sameKinds;
         }
 
         /** Returns false if the container has guards that its node's release does not name. */
