@@ -186,9 +186,7 @@ class PassThroughIT {
                 .isFalse();
     }
 
-    /** It comes late, because a later services.yaml without these services would be held. */
     @Test
-    @Order(Order.DEFAULT + 1)
     void aServiceOfServicesYamlDoesNotGoRoundTheListOfATcpRouter() {
         PassedSites.publish(
                 birch, "safe", "", "tls: {}, middlewares: [safe-lan]", PassedSites.address(birch, "safe", false));
@@ -206,6 +204,12 @@ class PassThroughIT {
         assertThat(ask(Source.LAN, birch, Visit.of(Sites.url("safe"))).container())
                 .isEqualTo("safe");
         assertThat(birch.outrider().log()).contains("your TCP router 'safe@file'");
+
+        // A later test counts connections, to which the checks of these services would add.
+        fleet.services("discovery: {}\nallow_shrink: true");
+        fleet.nodes()
+                .forEach(node -> Reports.eventually(
+                        () -> assertThat(node.outrider().rendered()).content().doesNotContain("written.example.org")));
     }
 
     @Test
@@ -267,7 +271,7 @@ class PassThroughIT {
     }
 
     @Test
-    @Order(Order.DEFAULT + 2)
+    @Order(Order.DEFAULT + 1)
     void aTwinTakesOverFromADeadTraefikAndNoNameIsPassedToOneThatIgnoresTheAddress() {
         PassedSites.publish(birch, "queue");
         PassedSites.awaitServed(fleet, alder, "queue", birch);
