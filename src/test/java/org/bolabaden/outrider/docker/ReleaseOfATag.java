@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.bolabaden.outrider.blackbox.Debian;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -113,8 +114,9 @@ class ReleaseOfATag {
         List<String> requests = Files.readAllLines(host.published().resolve("requests"));
         String[] created = requests.getFirst().split(" ", 3);
         JsonNode release = JSON.readTree(created[2]);
-        String section =
-                Files.readString(host.checkout().resolve("CHANGELOG.md")).split("(?m)^## .*\n", 3)[1];
+        String section = Files.readString(host.checkout().resolve("CHANGELOG.md"))
+                .split("(?m)^## " + Pattern.quote(version) + "\n", 2)[1]
+                .split("(?m)^## ", 2)[0];
 
         assertThat(created[1]).isEqualTo("/repos/Example/Outrider/releases");
         assertThat(release.path("tag_name").asText()).isEqualTo("v" + version);
