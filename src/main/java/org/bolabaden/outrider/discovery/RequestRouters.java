@@ -67,8 +67,10 @@ record RequestRouters(DiscoveredState state, List<LocalOnlyRouter> home, AskedRe
     }
 
     private RequestTaker takerOf(OfferedRoute label) {
+        // A shared route may have only some of the label's schemes, as at a node that redirects plain HTTP.
         return shared().filter(
-                        route -> label.equals(route.asTwin(self()).owners().get(self())))
+                        route -> Stream.ofNullable(route.asTwin(self()).owners().get(self()))
+                                .anyMatch(own -> own.key().equals(label.key())))
                 .<RequestTaker>map(route -> new OfService(route.name()))
                 .findFirst()
                 .orElseGet(() ->

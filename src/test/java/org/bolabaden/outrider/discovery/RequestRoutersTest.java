@@ -6,6 +6,7 @@ import static org.bolabaden.outrider.discovery.Offers.NOW;
 import static org.bolabaden.outrider.discovery.Offers.OTHER;
 import static org.bolabaden.outrider.discovery.Offers.at;
 
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,9 +15,13 @@ import java.util.Optional;
 import org.bolabaden.outrider.discovery.ways.KnownHops;
 import org.bolabaden.outrider.ownership.NodeStates;
 import org.bolabaden.outrider.registry.Configuration;
+import org.bolabaden.outrider.registry.EdgeScheme;
+import org.bolabaden.outrider.registry.EntryPoints;
 import org.bolabaden.outrider.registry.NodeName;
 import org.bolabaden.outrider.registry.NodeSettings;
+import org.bolabaden.outrider.registry.ServiceName;
 import org.bolabaden.outrider.registry.load.ConfigurationDirectory;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,7 +61,8 @@ class RequestRoutersTest {
             """)
     void theHighestRouterWhoseRuleTakesTheRequestIsNamed(String asked, String named, @TempDir Path directory)
             throws Exception {
-        Optional<RequestTaker> taker = new RequestRouters(state(directory), List.of(), AskedRequest.of(asked)).taker();
+        Optional<RequestTaker> taker =
+                new RequestRouters(state(directory, OFFERS), List.of(), AskedRequest.of(asked)).taker();
 
         switch (taker.orElse(new RequestTaker.OtherRouter("nothing"))) {
             case RequestTaker.OfService service -> assertThat(service.name()).hasToString(named);
@@ -64,7 +70,24 @@ class RequestRoutersTest {
         }
     }
 
-    private static DiscoveredState state(Path directory) throws Exception {
+    @Test
+    void aLabelOfANodeThatRedirectsPlainHttpIsNamedByItsService(@TempDir Path directory) throws Exception {
+        NodeOffers redirecting = new NodeOffers(
+                URI.create("https://10.8.0.1:443"),
+                Optional.of(URI.create("http://10.8.0.1")),
+                new EntryPoints(Optional.of("websecure"), Optional.of("web"), true, true),
+                List.of(Offers.route(SHOP).with(EdgeScheme.HTTP, new OfferedLeg(24, 24, "", HopNeeds.NONE))),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
+        DiscoveredState state = state(directory, Map.of(HERE, redirecting));
+
+        assertThat(new RequestRouters(state, List.of(), AskedRequest.of(SHOP + "/")).taker())
+                .hasValue(new RequestTaker.OfService(new ServiceName(SHOP)));
+    }
+
+    private static DiscoveredState state(Path directory, Map<NodeName, NodeOffers> offers) throws Exception {
         Files.writeString(directory.resolve("watcher.yaml"), "node: node1\ndiscovery: {}\n");
         Files.writeString(directory.resolve("services.yaml"), """
                 version: 1
@@ -77,7 +100,7 @@ class RequestRoutersTest {
         NodeSettings settings = files.settings();
         return DiscoveredState.of(
                 new Configuration(settings, files.registry(settings), NOW),
-                new SharedServices.Known(OFFERS, Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),
+                new SharedServices.Known(offers, Map.of(), KnownHops.NOTHING, "", NodeStates.ALL_ALIVE),
                 Optional.empty(),
                 NOW);
     }
