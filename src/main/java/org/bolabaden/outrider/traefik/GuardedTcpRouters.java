@@ -54,7 +54,7 @@ record GuardedTcpRouters(TraefikConfig config, Set<String> ours) {
                         .orElse(true);
     }
 
-    /** Returns an HTTP rule for the router's names and patterns; empty for a catch-all, which is there for the names that nobody has. */
+    /** Converts the TCP router's server names and patterns into an HTTP rule; empty if the router is only a catch-all. */
     private static Optional<String> hostRule(Router router) {
         Rule rule = Rule.readOrGuess(router.ruleText());
         List<String> parts = Stream.concat(

@@ -47,7 +47,7 @@ public record NameClaim(
         OWN
     }
 
-    /** Returns true if that claim may get the connections in this one's place, because it lets in nobody whom this one refuses. */
+    /** Returns true if {@code other} may stand in for this claim: this claim has no guard, or both have the same guards. */
     boolean mayBeReplacedBy(NameClaim other) {
         boolean byAddress = !condition.isEmpty() && Rule.readOrGuess(rule()).usesClientIp();
         boolean guarded = kind == Kind.CLIENT_CERTIFICATE || !guards.isEmpty() || byAddress;

@@ -91,7 +91,7 @@ final class ConfigurationEvents {
         String lines = String.join(
                 "\n", Stream.of(fault, rollback).filter(line -> !line.isEmpty()).toList());
         error = Optional.of(lines);
-        // The events come last, so that whoever gets one finds its fault in the status.
+        // Set the error before emitting, so that a client which reads the status after an event sees the error.
         news.forEach(events::emit);
     }
 
